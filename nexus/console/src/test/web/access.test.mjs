@@ -255,6 +255,45 @@ test("a glob is rejected, and its explicit spelling is listed as a policy", asyn
   await call("acl/policy?action=delete", { id: "glob" });
 });
 
+/** @param {Page} page @param {string} subject @param {string} limit @param {string} label @param {string} duration */
+async function grantWithLimit(page, subject, limit, label, duration) {
+  await button(page, "Give access").click();
+  await page.getByLabel("When").selectOption({ label: limit });
+  await page.getByLabel(label).fill(duration);
+  await page.getByLabel("Reason").fill("yearly audit");
+  await submitGrant(page, subject);
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await settled(page);
+}
+
+test("a contractor gets two weeks, and a member starts on-call access", async () => {
+  const { page } = admin;
+  await visit(page, `path-access?prefix=${FOLDER}`);
+  await grantWithLimit(page, "corp:carl@example.org", "For a time", "Duration", "14d");
+  await awaitRow(page, `Temporary, until ${new Date(Date.now() + 14 * 86_400_000).toISOString().slice(0, 4)}`);
+  await assertReadsOnly(await logIn("corp", { sub: "carl", email: "carl@example.org" }), DB, STRIPE);
+  await grantWithLimit(page, "group:corp:oncall", "Only on demand", "start it for at most", "1h");
+  await awaitRow(page, "On demand for 1h");
+  await inspect(page, "access-limited");
+
+  const token = await logIn("corp", { sub: "olga", email: "olga@example.org", groups: ["oncall"] });
+  await assertReadsOnly(token);
+  const member = await openAs(token);
+  await member.page.getByRole("button", { name: `reader of ${FOLDER}` }).click();
+  await member.page.getByLabel("Reason").fill("incident 4711");
+  await button(member.page, "Start access").click();
+  await link(panel(member.page, "Your access on demand"), FOLDER).waitFor();
+  await inspect(member.page, "access-started");
+  await assertReadsOnly(token, DB, STRIPE);
+  assert.deepEqual(member.problems, []);
+  await member.page.close();
+
+  for (const subject of ["corp:carl@example.org", "group:corp:oncall"]) {
+    await call("acl/access?action=revoke", { subject, path: FOLDER });
+  }
+  await assertReadsOnly(token);
+});
+
 test("a tenant's pilot gives access without causing a denial", async () => {
   const roles = [{ name: "pilot", spiffeId: "/spike/pilot/scope/tenants/pay", boundClaims: { sub: ["pat"] } }];
   await createIssuer("leads", { tenant: "pay", roles });

@@ -6,6 +6,7 @@ import { Badge } from "./layout";
 import { Notice } from "./states";
 import { Subject } from "./subject";
 import type { Columns } from "./tables";
+import { TimeLimit } from "./time-limit";
 import { Time, wrappable } from "./values";
 
 export type AccessEntry = Schema["AccessEntry"];
@@ -83,6 +84,7 @@ export const ENTRY_COLUMNS: Columns<AccessEntry> = {
   Why: (entry) => (
     <div class="prose">
       <Source {...entry} />
+      <TimeLimit limit={entry.timeLimit} />
       {entry.note && <div class="muted">{sentence(entry.note)}</div>}
     </div>
   ),

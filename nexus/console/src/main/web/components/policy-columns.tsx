@@ -1,4 +1,5 @@
 import type { Schema } from "../lib/api";
+import { TimeLimit } from "./time-limit";
 
 type Policy = Schema["PolicyDetails"];
 
@@ -14,5 +15,10 @@ export const GRANT_COLUMNS = {
       ))}
     </>
   ),
-  Permissions: (policy: Policy) => policy.permissions?.filter((each) => each !== "has-exclusions").join(", "),
+  Permissions: (policy: Policy) => (
+    <>
+      {policy.permissions?.filter((each) => !each.startsWith("has-")).join(", ")}
+      <TimeLimit limit={policy.timeLimit} />
+    </>
+  ),
 };

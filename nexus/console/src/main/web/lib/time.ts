@@ -39,6 +39,13 @@ export function isPosition(text: string): boolean {
   return /^\d+\.\d+$/.test(text);
 }
 
+/** Parses a duration such as `30m`, `8h` or `14d`. */
+export function toSeconds(text: string): number {
+  const match = /^([1-9]\d{0,3})m$/.exec(text);
+  if (!match && !/^[1-9]\d{0,3}[hd]$/.test(text)) throw new Error(`'${text}' is not a duration such as 30m, 8h or 14d`);
+  return (match ? Number(match[1]) * MINUTE : period(text)) / 1000;
+}
+
 /** Formats seconds as `8h`, `90m` or `20s`. */
 export function duration(seconds: number): string {
   return seconds % 3600 === 0 ? `${seconds / 3600}h` : seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;

@@ -1,9 +1,10 @@
 import { useId, useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
-import { Input } from "../components/forms";
+import { Checkbox, Input, Select } from "../components/forms";
 import { Facts } from "../components/layout";
 import { Notes, Notice } from "../components/states";
 import { Subject } from "../components/subject";
+import { TimeLimit } from "../components/time-limit";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { fromReadable } from "../lib/ids";
@@ -11,6 +12,7 @@ import { useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
 import { suggestSubjects } from "../lib/subjects";
 import { showSpaces } from "../lib/text";
+import { fromInput, iso, toSeconds } from "../lib/time";
 
 type Level = Schema["GrantAccessRequest"]["level"];
 export type GrantResult = Schema["GrantAccessResponse"] & { level: Level };
@@ -29,8 +31,11 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
   const id = useId();
   const suggestions = useLoad(path, (signal) => suggestSubjects(caller, path, signal));
   const [level, setLevel] = useState<Level>("reader");
-  const grant = async ({ subject = "" }: Params) =>
-    props.onGranted({ ...(await api.grantAccess({ subject: fromReadable(subject.trim()), path, level })), level });
+  const grant = async (values: Params) => {
+    const limit = toLimit(values);
+    const request = { subject: fromReadable(values.subject?.trim() ?? ""), path, level, ...limit };
+    props.onGranted({ ...(await (limit.timeLimit ? api.grantLimitedAccess : api.grantAccess)(request)), level });
+  };
   return (
     <ActionDialog title={`Give access to ${showSpaces(path)}`} submit="Give access" run={grant} onClose={props.onClose}>
       {path.endsWith("/") && <p>This covers everything in the folder and its subfolders, now and later.</p>}
@@ -63,8 +68,47 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
           </label>
         ))}
       </fieldset>
+      <LimitFields />
     </ActionDialog>
   );
+}
+
+const LIMITS = { "": "Always", for: "For a time", until: "Until a date", onDemand: "Only on demand" };
+
+function LimitFields() {
+  const [limit, setLimit] = useState("");
+  return (
+    <>
+      <Select
+        label="When"
+        name="limit"
+        options={LIMITS}
+        value={limit}
+        onChange={(event) => setLimit(event.currentTarget.value)}
+      />
+      {limit === "" && <Checkbox label="Make a temporary or on-demand grant permanent" name="permanent" />}
+      {limit === "for" && <Input label="Duration" name="duration" placeholder="8h or 14d" required />}
+      {limit === "until" && <Input label="End (UTC)" name="until" type="datetime-local" required />}
+      {limit === "onDemand" && (
+        <Input label="Each member can start it for at most" name="duration" placeholder="30m or 1h" required />
+      )}
+      {limit !== "" && <Input label="Reason (optional)" name="reason" wide />}
+    </>
+  );
+}
+
+function toLimit(values: Params): Partial<Schema["GrantAccessRequest"]> {
+  const { duration = "", until = "", reason } = values;
+  switch (values.limit) {
+    case "for":
+      return { forSeconds: toSeconds(duration.trim()), timeLimit: { reason } };
+    case "until":
+      return { timeLimit: { until: iso(fromInput(until)), reason } };
+    case "onDemand":
+      return { timeLimit: { onDemandSeconds: toSeconds(duration.trim()), reason } };
+    default:
+      return { permanent: Boolean(values.permanent) };
+  }
 }
 
 function Example({ text, hint }: { text: string; hint: string }) {
@@ -75,12 +119,13 @@ function Example({ text, hint }: { text: string; hint: string }) {
   );
 }
 
-export function GrantNotice({ subject, level, changed, previousLevel, reach, notes }: GrantResult) {
+export function GrantNotice({ subject, level, changed, previousLevel, reach, notes, policy }: GrantResult) {
   return (
     <>
       <Notice tone="good" title={changed ? "Access granted" : "This grant already exists"}>
-        <Subject subject={subject} /> is {level} of {reach}.
+        <Subject subject={subject} /> {policy.timeLimit?.onDemandSeconds ? "can become" : "is"} {level} of {reach}.
         {previousLevel && previousLevel !== level && ` This replaces the level ${previousLevel}.`}
+        <TimeLimit limit={policy.timeLimit} />
       </Notice>
       <Notes notes={notes} />
     </>

@@ -3,6 +3,7 @@ import { Checkbox, Form, Input, TextArea } from "../components/forms";
 import { Badge, Heading, Panel } from "../components/layout";
 import { Loaded } from "../components/states";
 import { CursorTable } from "../components/tables";
+import { TimeLimit } from "../components/time-limit";
 import { Identity, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
@@ -69,6 +70,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
     spiffeidPattern: stored?.spiffiedPattern ?? "",
     pathPattern: stored?.pathPattern ?? "",
     permissions: PERMISSIONS.filter((permission) => stored?.permissions?.includes(permission)),
+    timeLimit: stored?.timeLimit,
   });
   const [exclusions, setExclusions] = useState(stored?.excludePatterns?.join("\n") ?? "");
   const { may } = useCaller();
@@ -89,6 +91,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
   return (
     <>
       <Panel title="Rule">
+        <TimeLimit limit={draft.timeLimit} />
         <Form class="stack" onSubmit={() => setChange({ put: withExclusions(draft, exclusions) })}>
           {!stored && <Input label="Name" {...field("name")} />}
           <Input

@@ -15,6 +15,7 @@ import { hasPassed, invalidity } from "../lib/validity";
 import { ProblemSummary } from "./cluster-problems";
 import { CompareButton } from "./compare";
 import { OpenIncidents } from "./incidents";
+import { OnDemandGrants } from "./on-demand";
 import { toGaps, WordMatches } from "./secret-search";
 import { UndoDeletion } from "./undo-deletion";
 
@@ -55,6 +56,7 @@ export function SecretsPage({ route }: { route: Route }) {
       <AsOfBanner route={route} />
       {isStartPage && may("cluster read") && <ProblemSummary />}
       {isStartPage && seesAudit && <OpenIncidents />}
+      {!hasRole && !asOf && <OnDemandGrants />}
       {!asOf && <PathTabs of={{ prefix: params.prefix }} current="contents" />}
       <Filters route={route} submit="Search">
         <Input label="Words in path or key names" name="contains" type="search" wide />

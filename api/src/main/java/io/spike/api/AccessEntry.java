@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param note what it depends on, or how it applies to the requested subject
  * @param lastUsed when its holders last read or wrote there; null if that is not recorded, or the caller may not audit
  * @param holders for a group or a pattern, up to 100 matching login roles and known identities
+ * @param timeLimit null if it applies at all times
  */
 @Json
 public record AccessEntry(@JsonField(oneOf = {
     "grant", "policy", "built-in"}) String kind, String subject, String level,
     String path, @OmitEmpty String tenant, @OmitEmpty String policy,
     @JsonField(oneOf = {"active", "possible", "inactive"}) String state, @OmitEmpty String note,
-    @OmitEmpty @Nullable Instant lastUsed, @OmitEmpty List<AccessHolder> holders) {
+    @OmitEmpty @Nullable Instant lastUsed, @OmitEmpty List<AccessHolder> holders,
+    @OmitEmpty @Nullable TimeLimit timeLimit) {
 
   public static final String GRANT = "grant";
   public static final String POLICY = "policy";

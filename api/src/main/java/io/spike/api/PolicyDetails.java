@@ -3,6 +3,7 @@ package io.spike.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A policy as shown in responses.
@@ -16,9 +17,16 @@ import java.util.OptionalLong;
  * @param updatedAt when this version was written
  * @param version the version for check-and-set (extension), from 1; 0 if the server does not report it
  * @param excludePatterns unanchored RE2 patterns for the paths that this policy does not grant (extension)
+ * @param timeLimit null if it gives access at all times (extension)
  */
 public record PolicyDetails(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
-    Instant createdAt, Instant updatedAt, long version, List<String> excludePatterns) {
+    Instant createdAt, Instant updatedAt, long version, List<String> excludePatterns, @Nullable TimeLimit timeLimit) {
+
+  /** A policy without a time limit. */
+  public PolicyDetails(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+      Instant createdAt, Instant updatedAt, long version, List<String> excludePatterns) {
+    this(name, spiffeIdPattern, pathPattern, permissions, createdAt, updatedAt, version, excludePatterns, null);
+  }
 
   /** A policy without exclusions. */
   public PolicyDetails(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
@@ -28,7 +36,8 @@ public record PolicyDetails(String name, String spiffeIdPattern, String pathPatt
 
   /** A request that writes the same policy, without check-and-set. */
   public PutPolicyRequest toRequest() {
-    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, permissions, OptionalLong.empty(), excludePatterns);
+    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, permissions, OptionalLong.empty(), excludePatterns,
+        false, timeLimit, false);
   }
 
   /** Omits the patterns, which reveal who has access. */

@@ -152,6 +152,8 @@ public final class Routes {
   public static final String POLICY_SIMULATE = "/v1/acl/simulate";
   /** Grant, revoke and list access by name. */
   public static final String ACCESS = "/v1/acl/access";
+  /** Temporary and on-demand grants. A server that does not know them must not take one for a permanent grant. */
+  public static final String LIMITED_ACCESS = "/v1/acl/limited-access";
   /** {@code POST}, extension: proves that a range of log entries is complete, within the caller's scope. */
   public static final String AUDIT_SPAN = "/v1/audit/span";
   /** {@code GET}, extension: streams the changes that the caller may see, in one long response. */

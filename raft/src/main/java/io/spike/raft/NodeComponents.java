@@ -5,6 +5,7 @@ import io.spike.identity.SvidSource;
 import io.spike.raft.clock.ClockGuard;
 import io.spike.raft.clock.ClockPoller;
 import io.spike.raft.clock.ClockSkewTransfer;
+import io.spike.raft.clock.ClusterClock;
 import io.spike.raft.history.HistoryFile;
 import io.spike.raft.history.LocalHistory;
 import io.spike.raft.marker.MarkerFile;
@@ -97,6 +98,7 @@ final class NodeComponents {
   final Replica replica;
   final Members members;
   final ClockGuard clockGuard;
+  final ClusterClock clusterClock;
   final ClockPoller clockPoller;
   final Batcher batcher;
   final ReplicaStateMachine stateMachine;
@@ -170,7 +172,8 @@ final class NodeComponents {
     snapshotInstaller = new SnapshotInstaller(new SnapshotFetcher(snapshotDirectory, directory.temporary(),
         settings.snapshotBytesPerSecond(), receivedFiles, peer -> connect(member(peer), tls)), replica, waiters);
     clockGuard = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
-    clockPoller = new ClockPoller(clockGuard, members.clients(), executor);
+    clusterClock = new ClusterClock(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
+    clockPoller = new ClockPoller(clockGuard, clusterClock, members.clients(), executor);
     // Appending takes Ratis' locks, and proposals also arrive on the event loop.
     batcher = new Batcher(entry -> CompletableFuture.completedFuture(entry).thenComposeAsync(group()::append, executor),
         () -> !closing && group().isReadyLeader(),

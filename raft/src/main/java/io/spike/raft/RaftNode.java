@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,6 +233,16 @@ public final class RaftNode implements AutoCloseable {
         : Map.of();
   }
 
+  /** The median of the voters' clocks, as of the last {@link #collectPeerReports}. It needs no leader. */
+  public InstantSource clusterClock() {
+    return components.clusterClock;
+  }
+
+  /** Whether {@link #clusterClock} rests on a majority of the clocks, which takes a moment after a start. */
+  public boolean knowsClusterTime() {
+    return components.clusterClock.hasMajority();
+  }
+
   /** The voters' names in the Raft configuration known to this node; empty if it has none. */
   public Set<String> members() {
     return components.group.voters().current().stream().map(voter -> PeerName.parse(voter).name())
@@ -253,7 +264,10 @@ public final class RaftNode implements AutoCloseable {
    * order, followed by the others.
    */
   public CompletableFuture<List<PeerReport>> collectPeerReports(Duration timeout) {
-    return components.reports.collect(timeout);
+    return components.reports.collect(timeout).thenApply(reports -> {
+      components.clusterClock.update();
+      return reports;
+    });
   }
 
   /** Running nodes that are not members yet, with their self-reports; never fails. */

@@ -4,11 +4,12 @@ import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.Permission;
-import io.spike.store.secret.Secret;
 import io.spike.store.secret.PastSecret;
+import io.spike.store.secret.Secret;
 import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * A read-only view of the store as of one entry. Thread-safe, and valid while the store is unsealed. Entries are
@@ -75,9 +76,13 @@ public final class PointInTimeView {
     return policies.activeAt(tenant, name, sequence);
   }
 
-  /** Explains why the policies active at that time allowed or denied a request. */
-  public Explanation explain(String caller, String path, Permission permission) {
-    return policies.explain(caller, path, permission, sequence);
+  /**
+   * Explains why the policies active at that time allowed or denied a request.
+   *
+   * @param time when it was made, because a policy can end between two entries
+   */
+  public Explanation explain(String caller, String path, Permission permission, LongSupplier time) {
+    return policies.explain(caller, path, permission, sequence, time);
   }
 
   /** The first full path that began with {@code prefix} and is not before {@code from}. */

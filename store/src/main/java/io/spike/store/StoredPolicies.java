@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -45,10 +46,32 @@ public final class StoredPolicies {
 
   private final LogStore log;
   private final SealManager sealManager;
+  private volatile LongSupplier clock = () -> 0;
 
   StoredPolicies(LogStore log, SealManager sealManager) {
     this.log = log;
     this.sealManager = sealManager;
+  }
+
+  /** Without one, policies end by log time alone, which is enough for a store that serves no requests. */
+  public void setClock(LongSupplier nanosSince1970) {
+    clock = nanosSince1970;
+  }
+
+  /** The time by which policies end, in nanoseconds since 1970. No entry is later, so a clock that is set back revives nothing. */
+  public long now() {
+    return Math.max(log.state().logTime(), clock.getAsLong());
+  }
+
+  /** The first end after this time of a policy in a tenant that has been used; {@link Long#MAX_VALUE} if there is none. */
+  public long nextEndAfter(long time) {
+    return sealManager.requireUnsealed().policies().nextEndAfter(time);
+  }
+
+  /** Whether this version of a tenant's policy was written by a request with this ID. */
+  public boolean isWrittenBy(int tenant, ActivePolicy policy, String requestId) {
+    return log.requireEntry(policy.sequence()).header().request()
+        .equals(SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId));
   }
 
   /**
@@ -61,8 +84,8 @@ public final class StoredPolicies {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     Optional<ActivePolicy> allowing = unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
-        ? unsealedState.policies().of(tenant).findAllowingPolicy(caller, path, permission)
-        : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission));
+        ? unsealedState.policies().of(tenant).at(this::now).findAllowingPolicy(caller, path, permission)
+        : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission, this::now));
     if (allowing.isEmpty() && !unsealedState.isUnavailable(tenant)) {
       // If the tenant's keys are damaged, its policies are unknown and not absent.
       SealManager.requireKeys(unsealedState, tenant);
@@ -118,27 +141,57 @@ public final class StoredPolicies {
     return count[0];
   }
 
-  /** A tenant's active policies. */
+  /** The entries that wrote a tenant's policies whose names have this prefix, including deleted ones. */
+  public List<Header> findWrites(int tenant, String namePrefix) {
+    UnsealedState unsealedState = sealManager.requireUnsealed();
+    List<Header> writes = new ArrayList<>();
+    log.forEachPolicy(tenant, head -> {
+      if (unsealedState.readTenant(tenant, () -> unsealedState.policies().nameAt(head.lastSequence()))
+          .startsWith(namePrefix)) {
+        for (long at = head.lastSequence(); at != 0;) {
+          Header header = log.requireEntry(at).header();
+          if (header.kind() == EntryKind.POLICY_WRITTEN) {
+            writes.add(header);
+          }
+          at = header.previousSequence();
+        }
+      }
+    });
+    return writes;
+  }
+
+  /** The policy that one of {@link #findWrites} wrote; empty if it cannot be decrypted. Never for authorization. */
+  public Optional<ActivePolicy> writtenBy(Header entry) {
+    UnsealedState unsealedState = sealManager.requireUnsealed();
+    return unsealedState.readTenant(entry.tenant(),
+        () -> unsealedState.policies().read(entry.sequence(), entry.logTime()));
+  }
+
+  /** A tenant's active policies, deciding at this moment. */
   public PolicySet activePolicies(int tenant) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
-    return unsealedState.readTenant(tenant, () -> unsealedState.policies().of(tenant));
+    return unsealedState.readTenant(tenant, () -> unsealedState.policies().of(tenant)).at(this::now);
   }
 
   /**
    * Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes.
    */
   public Explanation explain(String caller, String path, Permission permission) {
-    int tenant = tenantOf(sealManager.requireUnsealed(), path);
-    return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path,
-        permission);
+    return Explanation.of(setsFor(path), caller, path, permission);
   }
 
-  /** Explains a request using the policies that were active at {@code sequence}. */
-  Explanation explain(String caller, String path, Permission permission, long sequence) {
+  /** The {@link #applicableSets} of a full path, at this moment. */
+  public List<PolicySet> setsFor(String path) {
+    int tenant = tenantOf(sealManager.requireUnsealed(), path);
+    return applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies);
+  }
+
+  /** Explains a request using the policies that were active at {@code sequence}, deciding at {@code time}. */
+  Explanation explain(String caller, String path, Permission permission, long sequence, LongSupplier time) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return Explanation.of(applicableSets(tenant, closureSequence(tenant, sequence) != 0,
-        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence))), caller, path,
+        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence)).at(time)), caller, path,
         permission);
   }
 

@@ -28,6 +28,7 @@ import io.spike.api.audit.AuditTarget;
 import io.spike.api.platform.Platform;
 import io.spike.api.secret.PendingPaths;
 import io.spike.api.secret.TransitPaths;
+import io.spike.api.text.GoDuration;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.entry.Event;
 import io.spike.store.proposal.Command;
@@ -61,7 +62,7 @@ class ArchitectureTest {
                   RotationRule.class, DerivedKey.class, PublishedCredential.class, PublishedCredential.State.class,
                   LoginResult.class, LoginResult.Outcome.class, RotationObservation.class, PendingPaths.class,
                   AuditTarget.class, Mount.class, MountType.class, TransitPaths.class, EscapedIds.class,
-                  Platform.class))));
+                  GoDuration.class, Platform.class))));
 
   /** Applying an entry must give the same result on every node (invariant 3). */
   @ArchTest
@@ -97,7 +98,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_USE_NO_TIME_OR_PLATFORM_TYPES = noClassesExcept(
       // These hold the content of encrypted records, which no decider can read.
-      "metadata.AttributesFormat", "metadata.GroupMembership", "metadata.MetadataFields", "metadata.RoleStatus",
+      "policy.PolicyPeriod", "metadata.AttributesFormat", "metadata.GroupMembership", "metadata.MetadataFields", "metadata.RoleStatus",
       "metadata.SecretIdCreation", "metadata.StoredLoginTest", "metadata.StoredRotation", "metadata.StoredSecretId",
       // This class only converts constants to nanoseconds.
       "metadata.EntryLifetime",

@@ -144,7 +144,7 @@ class TenantHeldKeyTest {
         () -> f.store.secrets().hasMatchingPath("tenants/held/d", _ -> true),
         () -> f.store.history().asOf(written).policies(held),
         () -> f.store.history().asOf(written).paths("tenants/held/"),
-        () -> f.store.history().asOf(written).explain(caller, path, Permission.READ));
+        () -> f.store.history().asOf(written).explain(caller, path, Permission.READ, () -> 0));
     assertThat(reads).allSatisfy(read -> assertThatThrownBy(read).isInstanceOf(SealedException.class));
     assertThat(f.store.keys().isTenantLoaded(held)).isFalse();
     assertThat(f.store.keys().isTenantLoaded(other)).isTrue();

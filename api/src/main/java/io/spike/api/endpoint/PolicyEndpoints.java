@@ -1,5 +1,7 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.AccessPathRequest;
+import io.spike.api.AccessStartsResponse;
 import io.spike.api.DeleteTenantPolicyRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ExplainAnswer;
@@ -12,6 +14,7 @@ import io.spike.api.ListAccessRequest;
 import io.spike.api.ListAccessResponse;
 import io.spike.api.ListPoliciesAnswer;
 import io.spike.api.ListPoliciesRequest;
+import io.spike.api.OnDemandGrantsResponse;
 import io.spike.api.PolicyAnswer;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
@@ -28,6 +31,8 @@ import io.spike.api.RevokeAccessResponse;
 import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateRequest;
+import io.spike.api.StartAccessRequest;
+import io.spike.api.StartAccessResponse;
 import io.spike.api.TenantPoliciesRequest;
 
 /** Endpoints for policies. Those at {@code /v1/acl/policy} are compatible with SPIKE. */
@@ -100,6 +105,25 @@ public final class PolicyEndpoints {
   /** Give a subject access to a secret, a folder or a transit key. The result is a policy. Repeating it changes nothing. */
   public static final Endpoint<GrantAccessRequest, GrantAccessResponse> GRANT_ACCESS = Endpoint
       .write(Routes.ACCESS, GrantAccessRequest.class, GrantAccessResponse.class, "policy put");
+
+  /** The same with a time limit: the access ends at a time, or the subject must start it. */
+  public static final Endpoint<GrantAccessRequest, GrantAccessResponse> GRANT_LIMITED_ACCESS = Endpoint
+      .write(Routes.LIMITED_ACCESS, GrantAccessRequest.class, GrantAccessResponse.class, "policy put");
+
+  /** Start the access of one of the caller's on-demand grants. It replaces what the caller has started on that path. */
+  public static final Endpoint<StartAccessRequest, StartAccessResponse> START_ACCESS = Endpoint
+      .write(Routes.LIMITED_ACCESS, StartAccessRequest.class, StartAccessResponse.class, "access start")
+      .withAction("start");
+
+  /** List the caller's own on-demand grants that contain a path, or lie inside it. */
+  public static final Endpoint<AccessPathRequest, OnDemandGrantsResponse> LIST_OWN_ON_DEMAND = Endpoint
+      .read(Routes.LIMITED_ACCESS, AccessPathRequest.class, OnDemandGrantsResponse.class, "offer read")
+      .withAction("own");
+
+  /** List each start of on-demand access that covers a path, or a part of it. */
+  public static final Endpoint<AccessPathRequest, AccessStartsResponse> LIST_STARTS = Endpoint
+      .read(Routes.LIMITED_ACCESS, AccessPathRequest.class, AccessStartsResponse.class, "policy explain")
+      .withAction("starts");
 
   /** Show the policy that a grant would write. */
   public static final Endpoint<PreviewGrantRequest, GrantAccessResponse> PREVIEW_GRANT = Endpoint

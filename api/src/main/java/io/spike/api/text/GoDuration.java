@@ -58,6 +58,11 @@ public final class GoDuration {
     return (duration.toHours() == 0 ? "" : duration.toHours() + "h") + minutes + seconds;
   }
 
+  /** Like {@link #format}, without trailing units that are zero: {@code 1h}, {@code 1h30m}. */
+  public static String formatShort(Duration duration) {
+    return format(duration).replaceFirst("(?<=m)0s$", "").replaceFirst("(?<=h)0m$", "");
+  }
+
   private static long nanosPerUnit(String name) {
     return switch (name) {
       case "ns" -> 1L;

@@ -11,9 +11,10 @@ import io.spike.api.PolicyDetails;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretMetadata;
+import io.spike.api.TimeLimit;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
-import io.spike.api.access.ExclusionMarker;
+import io.spike.api.access.PolicyMarker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -45,27 +46,31 @@ final class IrregularCodecs {
    * @param spiffiedPattern RE2 pattern that can match anywhere in a SPIFFE ID; the misspelled name is part of SPIKE's format
    * @param pathPattern RE2 pattern that can match anywhere in a path
    * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put},
-   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}; also {@code has-exclusions} if it has any
+   *     {@code metadata}, {@code get}, {@code delete} and {@code undelete}; also {@code has-exclusions} if it has any,
+   *     and {@code has-time-limit} if it has one
    * @param createdAt when the policy took effect
    * @param updatedAt when this version was written
    * @param version version number for check-and-set, starting at 1
    * @param excludePatterns RE2 patterns for the paths that this policy does not grant
+   * @param timeLimit absent if it gives access at all times
    */
   @Json(replaces = PolicyDetails.class)
   record Policy(String id, String name, @JsonField(alias = "spiffeidPattern") String spiffiedPattern,
       String pathPattern, @Nullable List<String> permissions, Instant createdAt, Instant updatedAt,
-      @OmitEmpty long version, @OmitEmpty List<String> excludePatterns) {
+      @OmitEmpty long version, @OmitEmpty List<String> excludePatterns, @OmitEmpty @Nullable TimeLimit timeLimit) {
 
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.equals(NO_POLICY) ? null : ExclusionMarker.addTo(policy.permissions(), policy.excludePatterns()),
-          policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns());
+          policy.equals(NO_POLICY) ? null : PolicyMarker.TIME_LIMIT.addTo(
+              PolicyMarker.EXCLUSIONS.addTo(policy.permissions(), !policy.excludePatterns().isEmpty()),
+              policy.timeLimit() != null),
+          policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns(), policy.timeLimit());
     }
 
     PolicyDetails toMessage() {
       return new PolicyDetails(name, spiffiedPattern, pathPattern,
-          ExclusionMarker.removeFrom(Objects.requireNonNullElse(permissions, List.of()), excludePatterns), createdAt,
-          updatedAt, version, excludePatterns);
+          withoutMarkers(Objects.requireNonNullElse(permissions, List.of()), excludePatterns, timeLimit), createdAt,
+          updatedAt, version, excludePatterns, timeLimit);
     }
   }
 
@@ -75,21 +80,32 @@ final class IrregularCodecs {
    * @param cas the expected active version (extension), 0 for none; empty for no check
    * @param excludePatterns RE2 patterns for the paths that this policy does not grant (extension)
    * @param removeExclusions whether a policy without exclusions may replace one that has some (extension)
+   * @param timeLimit when it gives access; add {@code has-time-limit} to the permissions, so that a server that does not
+   *     know this field rejects it (extension)
+   * @param permanent whether a policy without a time limit may replace one that has one (extension)
    */
   @Json(replaces = PutPolicyRequest.class)
   record PutPolicy(String name, String spiffeidPattern, String pathPattern, List<String> permissions,
-      @OmitEmpty OptionalLong cas, @OmitEmpty List<String> excludePatterns, @OmitEmpty boolean removeExclusions) {
+      @OmitEmpty OptionalLong cas, @OmitEmpty List<String> excludePatterns, @OmitEmpty boolean removeExclusions,
+      @OmitEmpty @Nullable TimeLimit timeLimit, @OmitEmpty boolean permanent) {
 
     static PutPolicy of(PutPolicyRequest policy) {
       return new PutPolicy(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.permissions(), policy.cas(), policy.excludePatterns(),
-          policy.removeExclusions());
+          PolicyMarker.TIME_LIMIT.addTo(policy.permissions(), policy.timeLimit() != null), policy.cas(),
+          policy.excludePatterns(), policy.removeExclusions(), policy.timeLimit(), policy.permanent());
     }
 
     PutPolicyRequest toMessage() {
       return new PutPolicyRequest(name, spiffeidPattern, pathPattern,
-          ExclusionMarker.removeFrom(permissions, excludePatterns), cas, excludePatterns, removeExclusions);
+          withoutMarkers(permissions, excludePatterns, timeLimit), cas, excludePatterns, removeExclusions, timeLimit,
+          permanent);
     }
+  }
+
+  private static List<String> withoutMarkers(List<String> permissions, List<String> excludePatterns,
+      @Nullable TimeLimit timeLimit) {
+    return PolicyMarker.TIME_LIMIT.removeFrom(PolicyMarker.EXCLUSIONS.removeFrom(permissions, !excludePatterns.isEmpty()),
+        timeLimit != null);
   }
 
   /**

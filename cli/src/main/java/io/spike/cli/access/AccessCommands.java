@@ -26,6 +26,7 @@ public final class AccessCommands {
     return new CommandTable()
         .add("grant", () -> new AccessGrant())
         .add("revoke", () -> new AccessRevoke())
-        .add("list", () -> new AccessList());
+        .add("list", () -> new AccessList())
+        .add("start", () -> new AccessStart());
   }
 }

@@ -22,6 +22,7 @@ final class AccessList extends ClusterVerb {
 
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
+  private static final String STARTS = "--starts";
 
   AccessList() {
     super(/* write= */ false);
@@ -41,6 +42,7 @@ final class AccessList extends ClusterVerb {
               spike access list ann@example.org
               spike access list tenants/shop/stripe --action write --as-of 2d""")
         .with(Flag.value("PATH", "the path, if it could be taken for a subject", PATH))
+        .with(Flag.toggle("list each start of on-demand access to the path, with its reason", STARTS))
         .with(Flag.value("ACTION", "list who has this permission on the path (default with --as-of: read)", ACTION)
             .withChoices("read", "get", "write", "put", "delete", "undelete", "list", "metadata", "execute"))));
   }
@@ -57,6 +59,12 @@ final class AccessList extends ClusterVerb {
       throw CommandException.usage("an argument is empty; give a subject, a path or both.");
     String first = arguments.isEmpty() ? "" : arguments.getFirst();
     Format format = RowPrinter.format(parsed);
+    if (parsed.has(STARTS)) {
+      if (arguments.size() > (parsed.has(PATH) ? 0 : 1) || isSubject(first) || parsed.has(ACTION)
+          || ReadArguments.isForThePast(parsed, console))
+        throw CommandException.usage("with " + STARTS + ", give only a path, or nothing for all paths.");
+      return new StartsCall(parsed.value(PATH, first), format, console);
+    }
     if (parsed.has(ACTION) || ReadArguments.isForThePast(parsed, console)) {
       if (arguments.size() != (parsed.has(PATH) ? 0 : 1) || (!parsed.has(ACTION) && isSubject(first)))
         throw CommandException.usage("with " + ACTION

@@ -5,6 +5,7 @@ import io.spike.api.ListAccessResponse;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.TimeLimitText;
 import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -37,7 +38,9 @@ final class AccessPrinter {
     String source = entry.kind().equals(AccessEntry.POLICY) && !entry.policy().isEmpty()
         ? "policy " + entry.policy() + (entry.tenant().isEmpty() ? "" : " of tenant " + entry.tenant())
         : entry.kind();
-    return source + (entry.state().equals(AccessEntry.ACTIVE) ? "" : ", " + entry.state())
+    TimeLimitText limit = TimeLimitText.of(entry.timeLimit());
+    return source + (entry.timeLimit() == null ? "" : " " + limit.describe())
+        + (limit.reason().isEmpty() ? "" : " (" + limit.reason() + ")") + (entry.state().equals(AccessEntry.ACTIVE) ? "" : ", " + entry.state())
         + (entry.note().isEmpty() ? "" : ": " + entry.note());
   }
 

@@ -131,14 +131,15 @@ public final class PolicyApply extends ClusterVerb {
 
   /** Reports each of the names, also those without a change. */
   private static void writeOrPrint(SpikeClient client, Console console, Set<String> names, List<ObjectChange> changes,
-      boolean isDryRun) {
+      boolean isDryRun) throws CommandException {
     Map<String, ObjectChange> byName = changes.stream().collect(Collectors.toMap(ObjectChange::name, change -> change));
     for (String name : names) {
       Optional<ObjectChange> change = Optional.ofNullable(byName.get(name));
       if (isDryRun) {
         change.ifPresentOrElse(found -> print(console.out(), found), () -> console.out().print("  " + name + "\n"));
       } else {
-        change.ifPresent(found -> PolicyKind.writeOwn(client, found));
+        if (change.isPresent())
+          PolicyKind.writeOwn(client, change.get());
         console.out().println("Policy '" + name + "' applied successfully");
       }
     }

@@ -9,6 +9,7 @@ import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
+import io.spike.cli.command.TimeLimitText;
 import io.spike.cli.command.VersionArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -67,6 +68,9 @@ public final class PolicyGet extends ClusterVerb {
       out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
       policy.excludePatterns().forEach(pattern -> out.print("Exclude Pattern: " + pattern + "\n"));
       out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
+      TimeLimitText limit = TimeLimitText.of(policy.timeLimit());
+      if (policy.timeLimit() != null)
+        out.println("Time Limit: " + limit.describe() + (limit.reason().isEmpty() ? "" : " (" + limit.reason() + ")"));
       out.print(
           "Created At: " + formatTime(policy.createdAt()) + "\nUpdated At: " + formatTime(policy.updatedAt()) + "\n\n");
     });
@@ -83,6 +87,7 @@ public final class PolicyGet extends ClusterVerb {
         .add("pathpattern", policy.pathPattern()).add("permissions", policy.permissions())
         .add("createdat", policy.createdAt())
         .add("updatedat", policy.updatedAt()).add("idregex", null).add("pathregex", null);
+    TimeLimitText.of(policy.timeLimit()).toFields().forEach(fields::add);
     return policy.excludePatterns().isEmpty() ? fields : fields.add("excludepatterns", policy.excludePatterns());
   }
 }

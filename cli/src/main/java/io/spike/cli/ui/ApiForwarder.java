@@ -56,7 +56,8 @@ final class ApiForwarder {
       AuditEndpoints.AUDIT_SPAN, IncidentEndpoints.LIST_INCIDENTS, IncidentEndpoints.OPEN_INCIDENT,
       IncidentEndpoints.GET_INCIDENT, IncidentEndpoints.RESOLVE_INCIDENT, IncidentEndpoints.CLOSE_INCIDENT,
       IncidentEndpoints.REPORT_INCIDENT, AuditEndpoints.GET_NON_SECRET_KEYS, AuditEndpoints.UPDATE_NON_SECRET_KEYS,
-      PolicyEndpoints.GRANT_ACCESS, PolicyEndpoints.REVOKE_ACCESS, PolicyEndpoints.LIST_ACCESS,
+      PolicyEndpoints.GRANT_ACCESS, PolicyEndpoints.GRANT_LIMITED_ACCESS, PolicyEndpoints.START_ACCESS,
+      PolicyEndpoints.LIST_OWN_ON_DEMAND, PolicyEndpoints.REVOKE_ACCESS, PolicyEndpoints.LIST_ACCESS,
       PolicyEndpoints.RESOLVE_SUBJECT,
       TenantEndpoints.LIST_TENANTS, TenantEndpoints.GET_TENANT);
 

@@ -12,10 +12,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.spike.api.GrantAccessRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.kubernetes.KubernetesNames;
 import io.spike.api.secret.SecretLocation;
@@ -48,7 +50,7 @@ class KubernetesSecretSyncIT {
 
   private static final List<String> TENANTS = List.of("acme", "suspended", "sealed", "erased", "forbidden");
   private static final String BINDINGS = "web=acme,shop=acme,late=acme,suspended=suspended,sealed=sealed,erased=erased,forbidden=forbidden,"
-      + "unknown=unknown";
+      + "unknown=unknown,expiring=expiring";
   /** Every value starts with this. */
   private static final String MARKER = "hunter";
   private static final int LAST = Integer.MAX_VALUE;
@@ -63,10 +65,10 @@ class KubernetesSecretSyncIT {
   static void start() throws Exception {
     fixture = new SyncFixture(directory);
     fixture.start();
-    for (String namespace : List.of("web", "shop", "suspended", "sealed", "erased", "forbidden", "unknown")) {
+    for (String namespace : List.of("web", "shop", "suspended", "sealed", "erased", "forbidden", "unknown", "expiring")) {
       fixture.createNamespace(namespace);
     }
-    fixture.grant(true, "web", "suspended", "sealed", "erased", "forbidden", "unknown");
+    fixture.grant(true, "web", "suspended", "sealed", "erased", "forbidden", "unknown", "expiring");
     fixture.grant(false, "shop");
     leader = fixture.startReplica("first", BINDINGS);
     for (String tenant : TENANTS) {
@@ -271,6 +273,26 @@ class KubernetesSecretSyncIT {
     put(path, null, new SecretAttributes(SecretType.KUBERNETES, "", Map.of(), Map.of(), start, end));
     awaitAbsent("web", "timed");
     assertThat(Instant.now()).isAfter(end);
+  }
+
+  @Test
+  void expiredGrantStopsUpdatesAndIsReported() throws Exception {
+    String path = path("expiring", "expiring", "db");
+    put(path, "hunter1");
+    grantFor("expiring", 3600);
+    awaitValue("expiring", "db", "hunter1");
+
+    grantFor("expiring", 2);
+    awaitFailing("expiring", "SourceUnavailable");
+    put(path, "hunter2");
+    put(path("acme", "web", "after-expiry"), "hunter1");
+    awaitValue("web", "after-expiry", "hunter1");
+    awaitValue("expiring", "db", "hunter1");
+  }
+
+  private static void grantFor(String tenant, long seconds) {
+    fixture.spike.call(PolicyEndpoints.GRANT_LIMITED_ACCESS, new GrantAccessRequest("spiffe://spike.ist/spike/sync",
+        "tenants/" + tenant + "/clusters/prod/", "reader", null, seconds, false));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.comparison.ReplicaComparisons;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.FirstSecretGuard;
@@ -64,6 +65,8 @@ final class ReplicationPhase {
     // Closed after everything that writes.
     continuous = components.add(new ContinuousBackup(store, raft, config.backups(), storage.unshipped));
     peers = components.add(new PeerStatusCache(raft));
+    // As for tokens, a node whose own clock is ahead refuses early.
+    store.policies().setClock(() -> Math.max(Clocks.nanos(clock), Clocks.nanos(raft.clusterClock())));
     reserve = new DiskReserve(config.dataDirectory());
     DiskReserveTask reserveTask = components.add(new DiskReserveTask(raft, peers, reserve, store.log()));
     started.complete(new NodeState.Replication(raft, peers, reserveTask));

@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import io.spike.identity.SvidSource;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.TimedPolicyLookup;
 import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
@@ -79,7 +80,8 @@ final class ServicePhase {
     NodeState state = replication.state;
 
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
-    authorizer = new Authorizer(config.roles(), policies(config, store), grants, store.idBlocks()::isKnownToBeBlocked);
+    authorizer = new Authorizer(config.roles(), policies(config, store, raft), grants,
+        store.idBlocks()::isKnownToBeBlocked);
     NodeContext node = new NodeContext(config, startup.id(), store, raft, reader, writer, clock,
         new Tenants(store, reader, writer, config.autoCreateTenants()), new CheckpointWaiter(store, keys.checkpoints));
     AuditFeature auditing = new AuditFeature(node, storage.index);
@@ -132,7 +134,9 @@ final class ServicePhase {
    * In lite mode, which serves just the cipher API, only roles decide, as in Go SPIKE, which has no policies in that
    * mode.
    */
-  private static Authorizer.PolicyLookup policies(NexusConfig config, EventStore store) {
-    return config.isLite() ? (_, _, _) -> Optional.empty() : store.policies()::findAllowingPolicy;
+  private static Authorizer.PolicyLookup policies(NexusConfig config, EventStore store, RaftNode raft) {
+    return config.isLite()
+        ? (_, _, _) -> Optional.empty()
+        : new TimedPolicyLookup(store.policies()::findAllowingPolicy, raft::knowsClusterTime);
   }
 }

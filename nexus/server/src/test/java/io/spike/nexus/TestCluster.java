@@ -95,6 +95,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private volatile long requiredFreeBytes;
   private volatile Duration clockOffset = Duration.ZERO;
   private volatile Duration nodeClockOffset = Duration.ZERO;
+  private final Map<Integer, Duration> clockErrors = new ConcurrentHashMap<>();
   /** The node that cannot reach any Keeper and so stays sealed, or -1. */
   private int sealedNode = -1;
   /** The number of nodes in every node's member list. Each further node adds only itself. */
@@ -282,6 +283,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     advanceClock(time);
   }
 
+  /** Makes all clocks of one node wrong by this much, from its next start. */
+  void setClockError(int index, Duration error) {
+    clockErrors.put(index, error);
+  }
+
   void advanceLoginClock(Duration time) {
     nodeClockOffset = nodeClockOffset.plus(time);
   }
@@ -328,11 +334,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   void start(int index) throws IOException {
+    Duration error = clockErrors.getOrDefault(index, Duration.ZERO);
     NexusNode node = NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit, maxFeatureLevel,
-        settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
+        settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset).plus(error))
             .withHalt((message, cause) -> halted(index, message, cause)),
-        () -> Instant.now().plus(nodeClockOffset));
+        () -> Instant.now().plus(nodeClockOffset).plus(error));
     if (!isAsInProduction) {
       node.liftFirstSecretGuard();
       if (!extraVariables.containsKey("SPIKE_NEXUS_AUDIT_SIZE_LIMIT")) {

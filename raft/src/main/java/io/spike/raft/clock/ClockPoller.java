@@ -24,15 +24,18 @@ public final class ClockPoller {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final ClockGuard clockGuard;
+  private final ClusterClock clusterClock;
   private final Map<String, PeerClient> clients;
   private final Executor executor;
 
   /**
-   * @param clockGuard receives every response
+   * @param clockGuard receives every response, as does {@code clusterClock}
    * @param clients clients of the other members, by name
    * @param executor completes the futures
    */
-  public ClockPoller(ClockGuard clockGuard, Map<String, PeerClient> clients, Executor executor) {
+  public ClockPoller(ClockGuard clockGuard, ClusterClock clusterClock, Map<String, PeerClient> clients,
+      Executor executor) {
+    this.clusterClock = clusterClock;
     this.clockGuard = clockGuard;
     this.clients = clients;
     this.executor = executor;
@@ -46,7 +49,9 @@ public final class ClockPoller {
   /** Decodes a member's response to a term request and records its clock. */
   public SelfReport recordResponse(String peer, byte[] content, long sentAt) {
     SelfReport report = SelfReport.decode(content);
-    clockGuard.recordClock(new PeerName(peer, report.generation()).toString(), report.clockNanos(), sentAt);
+    String name = new PeerName(peer, report.generation()).toString();
+    clockGuard.recordClock(name, report.clockNanos(), sentAt);
+    clusterClock.recordClock(name, report.clockNanos());
     return report;
   }
 

@@ -28,6 +28,8 @@ public final class FeatureLevel {
   public static final int POLICY_EXCLUSIONS = 6;
   /** From this level on, no wildcard allows writing policies, and a tenant with an unsafe policy gets no new ones. */
   public static final int EXPLICIT_POLICIES = 8;
+  /** From this level on, a policy can end at a time, or give access only on demand. */
+  public static final int POLICY_PERIODS = 8;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
   /** From this level on, every member identifies its history in Raft messages, and messages without one are refused. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.LongSupplier;
 
 /**
  * The active policies of all tenants, with a cache of recent decisions. Thread-safe; a reader sees each tenant's set
@@ -39,7 +40,12 @@ public final class ActivePolicies {
     sets.remove(tenant);
   }
 
-  /** A tenant's policy set; empty if none was ever set. */
+  /** The first end of any policy after this time; {@link Long#MAX_VALUE} if there is none. */
+  public long nextEndAfter(long time) {
+    return sets.values().stream().mapToLong(set -> set.nextEndAfter(time)).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** A tenant's policy set, without a time; empty if none was ever set. */
   public PolicySet of(int tenant, String name) {
     PolicySet set = sets.get(tenant);
     return set == null ? PolicySet.of(name, List.of()) : set;
@@ -51,20 +57,24 @@ public final class ActivePolicies {
    * @param caller SPIFFE ID
    * @param path full path as the caller sent it
    * @param tenant the path's tenant
+   * @param now see {@link PolicySet#at}
    */
-  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission,
+      LongSupplier now) {
     if (path.length() > MAX_PATH) {
       return Optional.empty();
     }
-    Optional<ActivePolicy> system = decide(SYSTEM, caller, path, permission);
-    return system.isPresent() || tenant == SYSTEM ? system : decide(tenant, caller, path, permission);
+    Optional<ActivePolicy> system = decide(SYSTEM, caller, path, permission, now);
+    return system.isPresent() || tenant == SYSTEM ? system : decide(tenant, caller, path, permission, now);
   }
 
-  private Optional<ActivePolicy> decide(int tenant, String caller, String path, Permission permission) {
-    PolicySet set = sets.get(tenant);
-    if (set == null) {
+  private Optional<ActivePolicy> decide(int tenant, String caller, String path, Permission permission,
+      LongSupplier now) {
+    PolicySet untimed = sets.get(tenant);
+    if (untimed == null) {
       return Optional.empty();
     }
+    PolicySet set = untimed.at(now);
     int slot = (31 * (31 * caller.hashCode() + path.hashCode()) + permission.code()) * 0x9E3779B1 >>> 18;
     CachedDecision cached = cache.get(slot);
     if (cached != null && cached.matches(set, caller, path, permission)) {

@@ -145,7 +145,7 @@ public final class ActivePolicy {
    */
   boolean matches(String caller, String fullPath, String relativePath, Permission permission) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
-    return matchesCaller(caller) && matchesPath(matched) && hasSegmentsOf(caller, matched)
+    return admits(caller) && matchesPath(matched) && hasSegmentsOf(caller, matched)
         && reserved.findMismatch(fullPath, matched, permission) == null;
   }
 
@@ -157,7 +157,7 @@ public final class ActivePolicy {
    */
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {
     String prefix = text.form() == PatternForm.FULL ? fullPath : relativePath;
-    return matchesCaller(caller) && path.matchesAnyWithPrefix(prefix)
+    return admits(caller) && path.matchesAnyWithPrefix(prefix)
         && (callerSegments == null || callerSegments.matchesPrefix(caller, prefix))
         && !excludesAll(prefix, ".+");
   }
@@ -225,13 +225,16 @@ public final class ActivePolicy {
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */
   Optional<Explanation.Mismatch> findSingleMismatch(String caller, String fullPath, String relativePath,
-      Permission permission) {
+      Permission permission, PolicyState state) {
     EnumSet<Explanation.Mismatch> mismatches = EnumSet.noneOf(Explanation.Mismatch.class);
+    Explanation.Mismatch.of(state).ifPresent(mismatches::add);
     if (!permits(permission)) {
       mismatches.add(Explanation.Mismatch.PERMISSION);
     }
     if (!matchesCaller(caller)) {
       mismatches.add(text.isForGroup() ? Explanation.Mismatch.GROUP : Explanation.Mismatch.CALLER);
+    } else if (state == PolicyState.IN_FORCE && !admits(caller)) {
+      mismatches.add(Explanation.Mismatch.MEMBERSHIP);
     }
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
@@ -260,7 +263,7 @@ public final class ActivePolicy {
         || (text.spiffeIdPattern().equals(next.spiffeIdPattern()) && other.callerSegments != null
             && callerSegments.hasSameSegments(other.callerSegments));
     // Even an exclusion that matches nothing withholds a tenant's settings.
-    return hasSameCaptures && (next.hasExclusions() || !text.hasExclusions())
+    return hasSameCaptures && next.period().isWithin(text.period()) && (next.hasExclusions() || !text.hasExclusions())
         && text.form() == next.form() && text.isForGroup() == next.isForGroup()
         && other.permissions.stream().allMatch(this::permits) && reserved.covers(other.reserved)
         && (spiffeId.covers(other.spiffeId)
@@ -272,7 +275,8 @@ public final class ActivePolicy {
 
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
-    return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
+    return callerSegments == null && other.text.period().isWithin(text.period())
+        && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
         && reserved.covers(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path)
         && other.exclusions.containsAll(exclusions);
@@ -286,10 +290,17 @@ public final class ActivePolicy {
     return path.matches(matched) && !exclusions.contains(matched);
   }
 
-  /** Whether its SPIFFE ID pattern matches {@code caller}. */
+  /** Whether its SPIFFE ID pattern matches {@code caller}. Ignores the group that started access requires. */
   public boolean matchesCaller(String caller) {
     // An unanchored ID pattern must not match a group that someone has named after a SPIFFE ID.
-    return text.isForGroup() == GroupGrantee.isGroup(caller) && spiffeId.matches(caller);
+    return text.isForGroup() == GroupGrantee.isGroup(caller) && !GroupMember.isGroupMember(caller)
+        && spiffeId.matches(caller);
+  }
+
+  private boolean admits(String caller) {
+    String group = text.period().requiredGroup();
+    // The pattern of started access is one literal ID.
+    return group.isEmpty() ? matchesCaller(caller) : GroupMember.includes(caller, spiffeId.prefix(), group);
   }
 
   /** The reserved paths that it may act on. */
@@ -297,9 +308,9 @@ public final class ActivePolicy {
     return reserved.operations();
   }
 
-  /** A prefix of every caller ID that it matches; may be empty. */
+  /** A prefix of every caller that it admits; may be empty. */
   String callerPrefix() {
-    return spiffeId.prefix();
+    return text.period().requiredGroup().isEmpty() ? spiffeId.prefix() : GroupMember.prefixOf(spiffeId.prefix());
   }
 
   /** A prefix of every path that it matches, full or tenant-relative according to its form; may be empty. */

@@ -23,6 +23,14 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
 
   /** The single condition that a policy fails. */
   public enum Mismatch {
+    /** It gives the access only once the caller has started it. */
+    ON_DEMAND("gives this access only on demand; the caller can start it with 'spike access start'"),
+    /** Its end has passed. */
+    EXPIRED("expired"),
+    /** See {@link PolicyState#WITHDRAWN}. */
+    WITHDRAWN("ended when its on-demand grant was changed or revoked"),
+    /** It was started through a group that the caller is no longer known to be in. */
+    MEMBERSHIP("was started through a group that this caller is no longer known to be in"),
     /** It does not grant the permission. */
     PERMISSION("does not grant this permission"),
     /** One of its exclusions matches the path. */
@@ -53,14 +61,29 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
       this.description = description;
     }
 
-    /** A clause whose subject is the policy. */
-    public String description() {
-      return description;
+    static Optional<Mismatch> of(PolicyState state) {
+      return switch (state) {
+        case IN_FORCE -> Optional.empty();
+        case ON_DEMAND -> Optional.of(ON_DEMAND);
+        case EXPIRED -> Optional.of(EXPIRED);
+        case WITHDRAWN -> Optional.of(WITHDRAWN);
+      };
     }
   }
 
   /** A policy that would allow the request except for one condition. */
-  public record NearMiss(ActivePolicy policy, Mismatch mismatch) {}
+  public record NearMiss(ActivePolicy policy, Mismatch mismatch) {
+
+    /** A clause whose subject is the policy. */
+    public String description() {
+      return mismatch.description + (mismatch == Mismatch.EXPIRED ? " at " + policy.text().period().end() : "");
+    }
+
+    /** Whether the policy is for this caller and request, but does not give access at this time. */
+    public boolean isDueToPeriod() {
+      return mismatch.compareTo(Mismatch.MEMBERSHIP) <= 0;
+    }
+  }
 
   /**
    * Explains a request against these sets; earlier sets take precedence.

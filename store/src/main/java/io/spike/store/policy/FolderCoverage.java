@@ -22,9 +22,9 @@ public final class FolderCoverage {
    */
   public static Optional<ActivePolicy> findPolicy(List<PolicySet> sets, String caller, TenantPath folder,
       Permission permission) {
-    return sets.stream().flatMap(set -> set.all().stream())
+    return sets.stream().flatMap(set -> set.all().stream().filter(policy -> set.grants(policy, permission)))
         // Two different names rule out a policy that requires the caller's own name at this depth.
-        .filter(policy -> policy.permits(permission) && Stream.of("a", "b")
+        .filter(policy -> Stream.of("a", "b")
             .allMatch(name -> policy.matches(caller, folder.fullPath() + name, folder.path() + name, permission)))
         .limit(MAX_CANDIDATES).filter(policy -> covers(policy.text(), folder)).findFirst();
   }

@@ -21,19 +21,20 @@ public final class PolicyRepair {
     return text.isForGroup() || narrow.equals(explicit(tenant, text))
         ? narrow
         : new PolicyText(PatternSpelling.escapeTrustDomain(narrow.spiffeIdPattern()), narrow.pathPattern(),
-            narrow.permissions(), narrow.form(), narrow.excludePatterns());
+            narrow.permissions(), narrow.form(), narrow.excludePatterns(), narrow.period());
   }
 
   /** The policy with an alternative that spells out the path for writing policies. */
   public static PolicyText withPolicyWrites(PolicyText text) {
     return new PolicyText(text.spiffeIdPattern(), text.pathPattern() + "|" + Literals.exactly(ReservedPaths.ACL),
-        text.permissions(), text.form(), text.excludePatterns());
+        text.permissions(), text.form(), text.excludePatterns(), text.period());
   }
 
   private static PolicyText replace(String tenant, PolicyText text, Function<PatternMistake, String> spelling) {
     List<PatternMistake> mistakes = PatternMistake.findAll(tenant, text);
     PolicyText repaired = new PolicyText(replace(mistakes, PatternMistake.ID_FIELD, text.spiffeIdPattern(), spelling),
-        replace(mistakes, PatternMistake.PATH_FIELD, text.pathPattern(), spelling), text.permissions(), text.form());
+        replace(mistakes, PatternMistake.PATH_FIELD, text.pathPattern(), spelling), text.permissions(), text.form(),
+        List.of(), text.period());
     // A narrower path pattern can leave an exclusion without effect.
     List<String> exclusions = text.excludePatterns().stream()
         .map(each -> replace(mistakes, PatternMistake.EXCLUSIONS_FIELD, each, spelling))

@@ -15,33 +15,46 @@ import java.util.stream.Collectors;
  * @param excludePatterns the paths that it does not grant, in the same form as {@code pathPattern}
  */
 public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form,
-    List<String> excludePatterns) {
+    List<String> excludePatterns, PolicyPeriod period) {
 
   /** Stored among the permissions. Older nodes and verifiers reject it, whereas they would ignore the exclusions. */
   private static final int EXCLUSION_MARKER = 127;
+  /** The same for a period. */
+  private static final int PERIOD_MARKER = 126;
+
+  public PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form,
+      List<String> excludePatterns) {
+    this(spiffeIdPattern, pathPattern, permissions, form, excludePatterns, PolicyPeriod.ALWAYS);
+  }
 
   public PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
     this(spiffeIdPattern, pathPattern, permissions, form, List.of());
   }
 
   public PolicyText withExcludePatterns(List<String> patterns) {
-    return new PolicyText(spiffeIdPattern, pathPattern, permissions, form, patterns);
+    return new PolicyText(spiffeIdPattern, pathPattern, permissions, form, patterns, period);
+  }
+
+  public PolicyText withPeriod(PolicyPeriod other) {
+    return new PolicyText(spiffeIdPattern, pathPattern, permissions, form, excludePatterns, other);
   }
 
   public boolean hasExclusions() {
     return !excludePatterns.isEmpty();
   }
 
-  /** Whether it differs from the other at most by fewer permissions and more exclusions. */
+  /** Whether it differs from the other at most by fewer permissions, more exclusions and a shorter period. */
   public boolean isRestrictionOf(PolicyText other) {
     return form == other.form && spiffeIdPattern.equals(other.spiffeIdPattern) && pathPattern.equals(other.pathPattern)
-        && permissions.stream().allMatch(other::permits) && excludePatterns.containsAll(other.excludePatterns);
+        && permissions.stream().allMatch(other::permits) && excludePatterns.containsAll(other.excludePatterns)
+        && period.isWithin(other.period);
   }
 
   /** What it grants to whom, for a caller who may read it. */
   public String describe() {
     return permissions.stream().map(Permission::wireName).collect(Collectors.joining(",")) + " on " + pathPattern
-        + (hasExclusions() ? " except " + String.join(" and ", excludePatterns) : "") + " to " + spiffeIdPattern;
+        + (hasExclusions() ? " except " + String.join(" and ", excludePatterns) : "") + " to " + spiffeIdPattern
+        + period.describe();
   }
 
   /** Whether it grants this permission, ignoring caller and path. */
@@ -61,6 +74,9 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
 
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
+    if (period.isLimited()) {
+      return FeatureLevel.POLICY_PERIODS;
+    }
     int ofGrantee = isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern);
     return Math.max(Math.max(ofGrantee, CallerSegments.minFeatureLevel(spiffeIdPattern, pathPattern)),
         permissions.stream().mapToInt(Permission::minFeatureLevel)
@@ -75,17 +91,21 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     if (hasExclusions()) {
       out.addPermissions(EXCLUSION_MARKER);
     }
+    if (period.isLimited()) {
+      out.addPermissions(PERIOD_MARKER).setPeriod(period.encode());
+    }
     return out.build().toByteArray();
   }
 
   public static PolicyText decode(byte[] content) throws DecryptionException {
     try {
       var in = io.spike.store.proto.PolicyText.parseFrom(content);
+      PolicyPeriod period = PolicyPeriod.decode(in.getPeriod());
       return new PolicyText(in.getSpiffeIdPattern(), in.getPathPattern(),
           in.getPermissionsList().stream().filter(code -> code != EXCLUSION_MARKER || in.getExcludePatternsCount() == 0)
-              .map(Permission::of).toList(),
+              .filter(code -> code != PERIOD_MARKER || !period.isLimited()).map(Permission::of).toList(),
           PatternForm.of(in.getForm()),
-          List.copyOf(in.getExcludePatternsList()));
+          List.copyOf(in.getExcludePatternsList()), period);
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       throw new DecryptionException("malformed policy text: " + e.getMessage());
     }

@@ -18,6 +18,7 @@ import io.spike.store.policy.PolicyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,9 +59,15 @@ public final class TenantPolicies extends SynchronousProjection {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
-  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission,
+      LongSupplier now) {
     loader.load(tenant);
-    return sets.findAllowingPolicy(caller, path, tenant, permission);
+    return sets.findAllowingPolicy(caller, path, tenant, permission, now);
+  }
+
+  /** Among the tenants that are loaded; see {@link ActivePolicies#nextEndAfter}. */
+  public long nextEndAfter(long time) {
+    return sets.nextEndAfter(time);
   }
 
   @Override
@@ -104,6 +111,16 @@ public final class TenantPolicies extends SynchronousProjection {
         skip(header, e);
       }
       return Optional.empty();
+    }
+  }
+
+  /** The name of the policy that an entry wrote or deleted; empty if it cannot be decrypted. */
+  public String nameAt(long sequence) {
+    Header header = log.requireEntry(sequence).header();
+    try {
+      return decryptor.name(header, log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow());
+    } catch (DecryptionException _) {
+      return "";
     }
   }
 

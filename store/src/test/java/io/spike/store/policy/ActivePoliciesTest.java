@@ -41,6 +41,6 @@ class ActivePoliciesTest {
   }
 
   private boolean canRead(String caller, String path) {
-    return policies.findAllowingPolicy(caller, path, 0, Permission.READ).isPresent();
+    return policies.findAllowingPolicy(caller, path, 0, Permission.READ, () -> 0).isPresent();
   }
 }

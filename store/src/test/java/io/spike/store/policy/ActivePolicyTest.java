@@ -81,7 +81,7 @@ class ActivePolicyTest {
     assertThat(policy.matchesAnyCaller(web, null)).isTrue();
     assertThat(policy.matchesAnyCaller(web, "apps/web/db")).isTrue();
     assertThat(policy.matchesAnyCaller(web, "apps/shop/db")).isFalse();
-    assertThat(policy.findSingleMismatch(WEB, "apps/shop/db", "apps/shop/db", READ))
+    assertThat(policy.findSingleMismatch(WEB, "apps/shop/db", "apps/shop/db", READ, PolicyState.IN_FORCE))
         .contains(Explanation.Mismatch.PATH);
   }
 

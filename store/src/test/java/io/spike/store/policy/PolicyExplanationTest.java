@@ -67,7 +67,7 @@ class PolicyExplanationTest {
           Explanation explanation = Explanation.of(List.of(set), ALICE, path, permission);
           assertThat(explanation.allowing()).isEqualTo(set.findAllowingPolicy(ALICE, path, permission));
           explanation.nearMisses()
-              .forEach(near -> assertThat(near.policy().findSingleMismatch(ALICE, path, path, permission))
+              .forEach(near -> assertThat(near.policy().findSingleMismatch(ALICE, path, path, permission, PolicyState.IN_FORCE))
                   .contains(near.mismatch()));
         }
       }

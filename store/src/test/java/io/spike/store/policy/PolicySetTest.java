@@ -161,14 +161,14 @@ class PolicySetTest {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^a$", Permission.READ));
     for (int i = 0; i < 2; i++) {
-      assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ)).isPresent();
-      assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ)).isEmpty();
+      assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ, () -> 0)).isPresent();
+      assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ, () -> 0)).isEmpty();
     }
     policies.set(0, policies.of(0, "").without("p"));
-    assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ)).isEmpty();
+    assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ, () -> 0)).isEmpty();
     policies.set(0, policies.of(0, "").with(policy("q", "alice", "^b$", PatternForm.FULL, Permission.READ)));
-    assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ)).isPresent();
-    assertThat(policies.findAllowingPolicy(ALICE, "b" + "b".repeat(500), 0, Permission.READ))
+    assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ, () -> 0)).isPresent();
+    assertThat(policies.findAllowingPolicy(ALICE, "b" + "b".repeat(500), 0, Permission.READ, () -> 0))
         .as("longer than any valid path")
         .isEmpty();
   }
@@ -178,11 +178,11 @@ class PolicySetTest {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^tenants/[a-z]+/db$", Permission.READ));
     policies.set(7, PolicySet.of("pepsi", List.of(policy("own", "bob", "^db$", PatternForm.INNER, Permission.READ))));
-    assertThat(policies.findAllowingPolicy(ALICE, "tenants/pepsi/db", 7, Permission.READ)).isPresent();
-    assertThat(policies.findAllowingPolicy(ALICE, "tenants/coke/db", 8, Permission.READ)).isPresent();
-    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ))
+    assertThat(policies.findAllowingPolicy(ALICE, "tenants/pepsi/db", 7, Permission.READ, () -> 0)).isPresent();
+    assertThat(policies.findAllowingPolicy(ALICE, "tenants/coke/db", 8, Permission.READ, () -> 0)).isPresent();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ, () -> 0))
         .isPresent();
-    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ)).isEmpty();
-    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "db", 0, Permission.READ)).isEmpty();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ, () -> 0)).isEmpty();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "db", 0, Permission.READ, () -> 0)).isEmpty();
   }
 }

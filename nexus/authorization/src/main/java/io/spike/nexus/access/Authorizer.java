@@ -154,7 +154,7 @@ public final class Authorizer {
     Principal principal = access.principal();
     boolean isOwnTenant = principal.tenant().equals(principal.restrictedTenant());
     return switch (access.operation()) {
-      case LOGIN, TOKEN_CHANGE, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ -> true;
+      case LOGIN, TOKEN_CHANGE, ACCESS_START, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ -> true;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> isOwnTenant;
       // Each name and each change is authorized separately.
       case SECRET_NAMES, WATCH -> isOwnTenant || principal.scope().isEmpty();

@@ -73,6 +73,8 @@ public enum Operation {
   POLICY_EXPLAIN("policy explain", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, AS_OF),
   /** Check policies for likely mistakes. Responses reveal secret paths. */
   POLICY_LINT("policy lint", role(Role.SUPERUSER), PILOT, NESTED_SCOPES),
+  /** Start the access of an on-demand grant. The service finds the grant that allows it. */
+  ACCESS_START("access start", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Encrypt with the cipher key of the caller's tenant. */
   CIPHER_ENCRYPT("cipher encrypt", policy(Permission.EXECUTE), AS_OTHERS),
   /** Decrypt with the cipher keys of the caller's tenant. */

@@ -138,6 +138,12 @@ public final class Permissions {
     }
   }
 
+  /** The caller for the audit record of an access that is open to anyone, but that {@code rule} had to allow. */
+  public Caller authorizeBy(String rule) throws DeniedException, TenantClosedException {
+    requireValidCredential();
+    return caller(rule);
+  }
+
   /** Denies the access because of {@code rule}, after the initial authorization passed. */
   public void deny(String rule) throws DeniedException, TenantClosedException {
     caller(new AuthorizationDecision.Denied(rule, true));

@@ -3,6 +3,7 @@ package io.spike.nexus.access;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.store.policy.GroupMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,10 +75,11 @@ public final class Principal {
         : new IssuerScopedName(restrictedTenant(), login.issuer(), login.subject()).toString();
   }
 
-  /** What a policy can grant to: the SPIFFE ID, then each current group. */
+  /** What a policy can grant to: the SPIFFE ID, each current group, and the two together as a {@link GroupMember}. */
   public List<String> grantees() {
     List<String> groups = credential.groups().get();
-    return groups.isEmpty() ? List.of(id) : Stream.concat(Stream.of(id), groups.stream()).toList();
+    return groups.isEmpty() ? List.of(id)
+        : Stream.of(List.of(id), groups, List.of(GroupMember.of(id, groups))).flatMap(List::stream).toList();
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */

@@ -84,7 +84,7 @@ public final class LogReader {
     while (true) {
       LogState state = store.state();
       call.permissions().authorize(state);
-      ReadView view = new ReadView(store, state, requestedPastState(state, call.mode()));
+      ReadView view = new ReadView(store, state, requestedPastState(state, call.mode()), call.mode().asOf());
       T found = operation.execute(view);
       if (store.policies().isUnchangedSince(state, call.permissions().access().resource())) {
         return new Result<>(found, view.position());
@@ -99,7 +99,7 @@ public final class LogReader {
   /** The state with every acknowledged write, for work that no request authorizes. */
   public ReadView latest(Instant deadline) throws Exception {
     catchUpNow(deadline);
-    return new ReadView(store, store.state(), null);
+    return new ReadView(store, store.state(), null, null);
   }
 
   /** Wipes a discarded result, which may hold a secret. */

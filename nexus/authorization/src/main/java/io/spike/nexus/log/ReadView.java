@@ -1,5 +1,6 @@
 package io.spike.nexus.log;
 
+import io.spike.api.AsOf;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.log.LogPosition;
@@ -7,7 +8,9 @@ import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicySet;
 import io.spike.store.secret.Secret;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +21,15 @@ public final class ReadView {
   private final EventStore store;
   private final LogState state;
   private final @Nullable PointInTimeView past;
+  private final @Nullable AsOf moment;
 
   /**
    * @param state the state whose permissions allowed the read
    * @param past the requested point in time; null for that of {@code state}
+   * @param moment as it was requested
    */
-  ReadView(EventStore store, LogState state, @Nullable PointInTimeView past) {
+  ReadView(EventStore store, LogState state, @Nullable PointInTimeView past, @Nullable AsOf moment) {
+    this.moment = moment;
     this.store = store;
     this.state = state;
     this.past = past;
@@ -87,12 +93,25 @@ public final class ReadView {
     return past == null ? store.policies().activePolicies(tenant).all() : past.policies(tenant);
   }
 
+  /** A tenant's policies, deciding at the view's time. */
+  public PolicySet policySet(int tenant) {
+    return past == null
+        ? store.policies().activePolicies(tenant)
+        : PolicySet.of(store.tenants().name(tenant).orElse(""), past.policies(tenant)).at(() -> timeOf(past));
+  }
+
+  private long timeOf(PointInTimeView view) {
+    return moment instanceof AsOf.When(Instant time)
+        ? Clocks.nanos(time)
+        : store.auditLog().newReader().timeOf(view.sequence());
+  }
+
   public Optional<ActivePolicy> policy(int tenant, String name) {
     return past == null ? store.policies().activePolicies(tenant).policy(name) : past.policy(tenant, name);
   }
 
   /** Which policy allowed an access, or which nearly matched. */
   public Explanation explain(String caller, String path, Permission permission) {
-    return past == null ? store.policies().explain(caller, path, permission) : past.explain(caller, path, permission);
+    return past == null ? store.policies().explain(caller, path, permission) : past.explain(caller, path, permission, () -> timeOf(past));
   }
 }

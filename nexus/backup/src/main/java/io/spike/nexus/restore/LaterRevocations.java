@@ -126,7 +126,7 @@ public final class LaterRevocations {
     int tenant = last.tenant();
     String label = "policy " + name + " of " + rollback.describeTenant(tenant);
     ActivePolicy before = earlier.policies().activePolicies(tenant).policy(name).orElse(null);
-    if (before == null) {
+    if (before == null || !now.isBefore(Objects.requireNonNullElse(before.text().period().end(), Instant.MAX))) {
       return;
     }
     Function<Header, Optional<ActivePolicy>> policyAfter = entry -> entry.kind() == EntryKind.POLICY_DELETED

@@ -120,6 +120,17 @@ public record GrantTarget(Kind kind, String tenant, String name) {
         kind == Kind.TRANSIT_KEY ? List.of("execute") : level.permissions(), exclusions, false);
   }
 
+  /** Whether the other is this target, or lies inside it. */
+  public boolean contains(GrantTarget other) {
+    return equals(other) || equals(root(""))
+        || (kind == Kind.FOLDER && other.kind != Kind.TRANSIT_KEY && tenant.equals(other.tenant)
+            && other.name.startsWith(name));
+  }
+
+  public boolean overlaps(GrantTarget other) {
+    return contains(other) || other.contains(this) || equals(root(other.tenant)) || other.equals(root(tenant));
+  }
+
   /** The full path of an action on its transit key. */
   public String actionPath(String action) {
     return root(tenant) + TransitPaths.policyPath(TransitPaths.mountOf(name), action, TransitPaths.keyOf(name));

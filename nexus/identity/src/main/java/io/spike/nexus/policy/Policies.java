@@ -75,8 +75,7 @@ public final class Policies {
       reader.catchUp(call.deadline());
     }
     return write(call, tenants.getOrCreate(call, tenant),
-        Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
-        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
+        toMutation(call, draft.name(), text, cas), Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
             + "another name"),
         replacement(call, draft, text));
   }
@@ -93,8 +92,7 @@ public final class Policies {
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
     PolicyText text = draft.toPolicyText(tenant);
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
-        List.of(Mutation.of(draft.name(),
-            new PolicyCommand.WritePolicy(cas), text.encode())),
+        List.of(toMutation(call, draft.name(), text, cas)),
         view -> {
           Caller caller = call.permissions().authorize(view);
           if (OperatorLockout.isClosedToOperators(view, number)) {
@@ -112,8 +110,7 @@ public final class Policies {
   public LogPosition putAsOperator(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = requireTenantForOperator(call, tenant);
     PolicyText text = draft.toPolicyText(tenant);
-    return write(call, number, Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
-        policyNotFound(),
+    return write(call, number, toMutation(call, draft.name(), text, cas), policyNotFound(),
         replacement(call, draft, text));
   }
 
@@ -141,6 +138,27 @@ public final class Policies {
     return write(call, call.requestId() + "/" + policy.sequence(), number,
         Mutation.of(policy.name(), new PolicyCommand.DeletePolicy(OptionalLong.of(policy.version()))), policyNotFound(),
         (_, _) -> true);
+  }
+
+  /**
+   * Writes the access that a grantee starts, with the authority of its on-demand policy. It does not matter if that has
+   * changed by now, because the access then never applies.
+   */
+  public LogPosition putStarted(Call call, int tenant, ActivePolicy source, String name, PolicyText text, long cas)
+      throws Exception {
+    Outcome.Accepted written = writer.write(call, call.requestId(),
+        List.of(toMutation(call, name, text, OptionalLong.of(cas))),
+        _ -> new LogWriter.Authorized(tenant, call.permissions().authorizeBy(source.toString())));
+    return new LogPosition(written.clusterEpoch(), written.sequence());
+  }
+
+  /** Deciders cannot see which feature level an encrypted text needs. */
+  private Mutation toMutation(Call call, String name, PolicyText text, OptionalLong cas) throws Exception {
+    writer.awaitFeatureLevel(text.minFeatureLevel(), call.deadline());
+    PolicyCommand command = new PolicyCommand.WritePolicy(cas);
+    return text.period().reason().isEmpty()
+        ? Mutation.of(name, command, text.encode())
+        : Mutation.withReason(text.period().reason(), name, command, text.encode());
   }
 
   private int requireTenantForOperator(Call call, String tenant) throws Exception {
@@ -214,9 +232,9 @@ public final class Policies {
         : store.policies().version(tenant, name, version, view.position().sequence());
   }
 
-  /** All active policies, sorted by name. */
+  /** All active policies, sorted by name. Started access is no part of a configuration, so only lists of access have it. */
   public Result<List<ActivePolicy>> list(Call call) throws Exception {
-    return reader.read(call, view -> ScopedPolicyFilter.filterOwned(call, view.policies(tenant(call, view))));
+    return reader.read(call, view -> ScopedPolicyFilter.filterOwned(call, PolicySet.withoutStarts(view.policies(tenant(call, view)))));
   }
 
   /** The same for a named tenant. A superuser may list any tenant's policies, as it may lint them and read their log entries. */
@@ -227,7 +245,7 @@ public final class Policies {
       }
       int number = view.tenantNumber(tenant).orElseThrow(Tenants::notFound);
       requirePoliciesReadable(store, number);
-      return ScopedPolicyFilter.filterOwned(call, view.policies(number));
+      return ScopedPolicyFilter.filterOwned(call, PolicySet.withoutStarts(view.policies(number)));
     });
   }
 

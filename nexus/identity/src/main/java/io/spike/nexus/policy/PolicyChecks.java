@@ -128,7 +128,7 @@ public final class PolicyChecks {
     int number = tenants.requireNumber(tenant);
     Policies.requirePoliciesReadable(store, number);
     PolicySet active = PolicySet.of(tenant,
-        ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(number).all()));
+        ScopedPolicyFilter.filterOwned(call, PolicySet.withoutStarts(store.policies().activePolicies(number).all())));
     TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
       PatternRule.requireWritable(call, view, store.policies().activePolicies(number), draft);

@@ -1,7 +1,9 @@
 package io.spike.nexus.policy;
 
 import io.spike.api.Limits;
-import io.spike.api.access.ExclusionMarker;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.TimeLimit;
+import io.spike.api.access.PolicyMarker;
 import io.spike.api.secret.Validation;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
@@ -14,6 +16,7 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.PatternMistake;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyPattern;
+import io.spike.store.policy.PolicyPeriod;
 import io.spike.store.policy.PolicyRepair;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
@@ -21,6 +24,7 @@ import io.spike.store.policy.SpiffeIdPatterns;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +33,35 @@ import org.jspecify.annotations.Nullable;
  * An access policy as submitted, not yet validated.
  *
  * @param removeExclusions whether it may replace a policy with exclusions although it has none
+ * @param permanent whether it may remove the end of the policy that it replaces, or make its access standing
  */
 public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
-    List<String> excludePatterns, boolean removeExclusions) {
+    List<String> excludePatterns, boolean removeExclusions, @Nullable TimeLimit timeLimit, boolean permanent) {
+
+  /** A policy without a time limit. */
+  public PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+      List<String> excludePatterns, boolean removeExclusions) {
+    this(name, spiffeIdPattern, pathPattern, permissions, excludePatterns, removeExclusions, null, false);
+  }
 
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::wireName)
       .collect(Collectors.joining(", "));
 
   public static PolicyDraft of(String name, PolicyText text) {
     return new PolicyDraft(name, text.spiffeIdPattern(), text.pathPattern(),
-        text.permissions().stream().map(Permission::wireName).toList(), text.excludePatterns(), true);
+        text.permissions().stream().map(Permission::wireName).toList(), text.excludePatterns(), true,
+        TimeLimits.of(text.period()), false);
+  }
+
+  public PolicyDraft withTimeLimit(@Nullable TimeLimit limit, boolean isPermanent) {
+    return new PolicyDraft(name, spiffeIdPattern, pathPattern, permissions, excludePatterns, removeExclusions, limit,
+        isPermanent);
+  }
+
+  /** Without check-and-set. */
+  public PutPolicyRequest toRequest() {
+    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, permissions, OptionalLong.empty(), excludePatterns,
+        false, timeLimit, permanent);
   }
 
   /**
@@ -48,7 +71,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), () -> ExclusionMarker.validationError(permissions),
+        () -> Validation.pathPattern(pathPattern), () -> PolicyMarker.validationError(permissions),
         this::permissionError,
         () -> Validation.excludePatterns(excludePatterns),
         () -> Exclusions.validationError(excludePatterns, Limits.MAX_PATH_PATTERN_BYTES),
@@ -57,13 +80,22 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
             Limits.MAX_PATH_PATTERN_BYTES),
         () -> CallerSegments.isUsedBy(spiffeIdPattern, pathPattern)
             ? CallerSegments.validationError(spiffeIdPattern, pathPattern)
-            : excludePatterns.isEmpty() ? ReservedPaths.validationError(spiffeIdPattern, pathPattern) : null)
+            : excludePatterns.isEmpty() ? ReservedPaths.validationError(spiffeIdPattern, pathPattern) : null,
+        () -> timeLimit == null ? null : TimeLimits.validationError(timeLimit), this::onDemandError)
         .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
   }
 
   private interface Check {
     @Nullable
     String validationError();
+  }
+
+  /** No grant includes the writing of policies, with which started access could be made to last. */
+  private @Nullable String onDemandError() {
+    return timeLimit != null && timeLimit.onDemandSeconds() != 0
+        && GrantPolicy.of(toActivePolicy("")).isEmpty()
+            ? "only a grant can be on demand; use 'spike access grant --on-demand', or 'kind: Grant' in a file"
+            : null;
   }
 
   private @Nullable String granteeError() {
@@ -93,7 +125,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
     return new PolicyText(spiffeIdPattern, pathPattern,
         permissions.stream().distinct().map(word -> Permission.ofWireName(word).orElseThrow()).toList(),
         PatternForm.of(tenant, CallerSegments.widen(spiffeIdPattern, pathPattern)),
-        excludePatterns.stream().distinct().toList());
+        excludePatterns.stream().distinct().toList(), TimeLimits.toPeriod(timeLimit));
   }
 
   /** A valid draft, compiled to evaluate it before it is stored. */
@@ -120,12 +152,18 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
         && after.text().form() == before.text().form() && after.reservedPaths().equals(before.reservedPaths()));
   }
 
-  /** Throws if its author may not know of the exclusions that it would remove. */
+  /** Throws if its author may not know of the exclusions or the time limit that it would remove. */
   void requireMayReplace(Optional<ActivePolicy> existing) throws Failure {
     if (excludePatterns.isEmpty() && !removeExclusions
         && existing.filter(policy -> policy.text().hasExclusions()).isPresent()) {
       throw Failure.badRequest("the stored policy has excludePatterns, which this request would remove; use a current"
           + " client, and send them again or set removeExclusions");
+    }
+    PolicyPeriod before = existing.map(policy -> policy.text().period()).orElse(PolicyPeriod.ALWAYS);
+    PolicyPeriod after = TimeLimits.toPeriod(timeLimit);
+    if (!permanent && after.until() == 0 && (before.until() != 0 || (before.isOnDemand() && !after.isOnDemand()))) {
+      throw Failure.badRequest("the stored policy gives access only" + before.describe()
+          + ", and this request would remove that limit; send it again, or write 'until: never' in a file, or set permanent in the API");
     }
   }
 }

@@ -84,10 +84,14 @@ record GrantStatus(ScanContext scan) {
     if (current == null) {
       return Status.resolved(name, detail, scan.evidence("the policy is deleted", 0));
     }
+    if (!scan.store().policies().activePolicies(tenant).stateOf(current).countsAsAccess()) {
+      return Status.resolved(name, detail, scan.evidence("the policy's access has ended", 0));
+    }
     boolean stillGrants = item.finding.entries().stream()
         .map(each -> scan.store().policies().version(tenant, policy, scan.names().header(each).version(), each))
         .anyMatch(then -> then.isEmpty()
-            || current.covers(then.get().text().withExcludePatterns(current.text().excludePatterns()))
+            || current.covers(then.get().text().withExcludePatterns(current.text().excludePatterns())
+                .withPeriod(current.text().period()))
             || current.text().spiffeIdPattern().equals(then.get().text().spiffeIdPattern()));
     if (!stillGrants) {
       return Status.of(State.REPLACED, name, detail + "; someone has since given it to other identities", List.of());

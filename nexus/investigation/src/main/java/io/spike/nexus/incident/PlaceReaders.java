@@ -41,7 +41,7 @@ final class PlaceReaders {
     this.rules = rules;
     this.call = call;
     this.view = view;
-    this.evaluator = rules.evaluator(view);
+    this.evaluator = rules.evaluator(view).countingOnDemand();
     this.names = new ReaderNames(rules, call, view, scan.indexReader());
   }
 

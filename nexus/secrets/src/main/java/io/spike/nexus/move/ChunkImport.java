@@ -231,6 +231,10 @@ final class ChunkImport {
         .toList();
   }
 
+  void awaitFeatureLevel(int level) throws Exception {
+    writer.awaitFeatureLevel(level, call.deadline());
+  }
+
   void write(Mutation mutation) throws Exception {
     submit(marked(List.of(mutation)));
   }

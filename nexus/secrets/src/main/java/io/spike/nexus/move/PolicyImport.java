@@ -8,6 +8,7 @@ import io.spike.store.move.MovedPolicy;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyHistory;
+import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Mutation;
 import java.util.Optional;
@@ -19,7 +20,8 @@ record PolicyImport(ChunkImport run) {
 
   void importAll() throws Exception {
     for (String name : run.missingInSource(Inventory.Section.POLICIES,
-        tenant -> run.store.policies().activePolicies(tenant).all().stream().map(ActivePolicy::name),
+        tenant -> PolicySet.withoutStarts(run.store.policies().activePolicies(tenant).all()).stream()
+            .map(ActivePolicy::name),
         run.chunk.policies().stream().map(MovedPolicy::name))) {
       PolicyHistory.Change last = lastChange(name).orElseThrow();
       if (run.provenanceAt(last.sequence()) == Provenance.IMPORTED) {
@@ -84,6 +86,7 @@ record PolicyImport(ChunkImport run) {
     }
     String tenantName = run.chunk.source().tenant();
     PolicyText text = draft.toPolicyText(tenantName);
+    run.awaitFeatureLevel(text.minFeatureLevel());
     if (!policy.text().equals(exported)) {
       run.warn(what + " has patterns that match more than they appear to; it is spelled out with the same effect, as "
           + text.describe());

@@ -34,6 +34,7 @@ import io.spike.store.move.MovedSecret.State;
 import io.spike.store.move.MovedTransitKey;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.PolicySet;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.PastSetting;
@@ -331,9 +332,11 @@ public final class TenantExport {
     private List<ActivePolicy> exportedPolicies() {
       LogState view = store.state();
       List<ActivePolicy> current = store.policies().activePolicies(tenant).all();
-      return view.authorizationSequence(tenant) <= cursor.sequence && store.log().hasSamePermissionsAs(view, tenant)
-          ? current
-          : past.policies(tenant);
+      // Started access names a version of its grant, which the destination numbers differently.
+      return PolicySet.withoutStarts(
+          view.authorizationSequence(tenant) <= cursor.sequence && store.log().hasSamePermissionsAs(view, tenant)
+              ? current
+              : past.policies(tenant));
     }
 
     private Optional<Cursor> addManualItems(String after) throws Exception {

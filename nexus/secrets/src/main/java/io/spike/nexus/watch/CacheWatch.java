@@ -48,12 +48,14 @@ public final class CacheWatch implements AutoCloseable {
   private final Map<String, Watched> watched = new HashMap<>();
   private final List<String> outdated = new ArrayList<>();
   private final Map<String, Long> expiresMillis = new HashMap<>();
+  private final PolicyEnds ends;
   private long cursor;
   private long lastPermissionChange;
   /** The grantees with which the watched secrets were last authorized. */
   private List<String> grantees = List.of();
   /** When the last successful quorum round began, since the start. */
   private long confirmedNanos;
+  private long untilPolicyEnd = Long.MAX_VALUE;
   private boolean isFirstLine = true;
 
   CacheWatch(Watches watches, EventStore store, DecryptedChangeCache changes, Call call, String id, Duration interval) {
@@ -62,6 +64,7 @@ public final class CacheWatch implements AutoCloseable {
     this.changes = changes;
     this.call = call;
     this.id = id;
+    this.ends = new PolicyEnds(store);
     this.intervalNanos = interval.toNanos();
   }
 
@@ -135,7 +138,8 @@ public final class CacheWatch implements AutoCloseable {
       if (isConfirming || !outdated.isEmpty()) {
         return Optional.of(takeLine());
       }
-      if (!watches.await(cursor, confirmedNanos + intervalNanos - elapsedNanos(), closed::get)) {
+      if (!watches.await(cursor, Math.min(confirmedNanos + intervalNanos - elapsedNanos(), untilPolicyEnd),
+          closed::get)) {
         break;
       }
     }
@@ -151,11 +155,12 @@ public final class CacheWatch implements AutoCloseable {
         dropIf((_, _) -> true);
       }
       List<String> currentGrantees = call.principal().grantees();
-      if (isConfirming || state.lastPermissionChange() != lastPermissionChange || !currentGrantees.equals(grantees)) {
+      if (ends.hasPassed() || isConfirming || state.lastPermissionChange() != lastPermissionChange || !currentGrantees.equals(grantees)) {
         lastPermissionChange = state.lastPermissionChange();
         grantees = currentGrantees;
         dropIf((path, secret) -> !mayRead(path, secret.tenant, state));
       }
+      untilPolicyEnd = ends.nanosUntilNext();
       if (isConfirming) {
         dropIfDefaultsChanged();
       }

@@ -42,6 +42,7 @@ public final class Watch implements AutoCloseable {
   private static final int MAX_SCANNED_PER_BATCH = 1000;
   /** Nanoseconds between checks for a tenant's missing keys, whose arrival no entry signals. */
   private static final long KEY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long UNCHECKED = -1;
 
   private final Watches watches;
   private final EventStore store;
@@ -57,10 +58,14 @@ public final class Watch implements AutoCloseable {
   private final @Nullable ExpirySchedule expiries;
   private final long startNanos = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final PolicyEnds ends;
   private long cursor;
   private boolean isFirstBatch = true;
   /** Whether the current entry may have revoked all of the caller's access. */
   private boolean mayBeRevoked;
+  /** Whether policies let the caller see anything at the last permission change that was checked. */
+  private boolean hadAccess;
+  private long checkedPermissions = UNCHECKED;
   private boolean denied;
   private boolean overLimit;
 
@@ -82,6 +87,7 @@ public final class Watch implements AutoCloseable {
             : "tenants/" + call.principal().restrictedTenant() + "/");
     this.visiblePrefix = folderPrefix.startsWith(own) ? folderPrefix : own;
     this.cursor = cursor;
+    this.ends = new PolicyEnds(store);
   }
 
   /**
@@ -101,6 +107,7 @@ public final class Watch implements AutoCloseable {
     long since = System.nanoTime();
     while (!closed.get() && !denied && !overLimit && System.nanoTime() - startNanos < Watches.MAX_DURATION_NANOS) {
       boolean lacksKeys = false;
+      long untilPolicyEnd = Long.MAX_VALUE;
       try {
         List<WatchLine> found = mayBeRevoked ? List.of() : collectChanges();
         if (!hasValidCredential()) {
@@ -109,6 +116,7 @@ public final class Watch implements AutoCloseable {
         if (!found.isEmpty() || overLimit) {
           return found;
         }
+        untilPolicyEnd = mayBeRevoked ? 0 : checkTimeLimits();
         if (mayBeRevoked) {
           reauthorize();
           if (denied) {
@@ -134,11 +142,36 @@ public final class Watch implements AutoCloseable {
       }
       if (!(lacksKeys
           ? watches.await(Long.MAX_VALUE, Math.min(timeout, KEY_POLL_NANOS))
-          : watches.await(cursor, Math.min(timeout, expiries == null ? timeout : expiries.nanosUntilNext())))) {
+          : watches.await(cursor, Math.min(Math.min(timeout, untilPolicyEnd),
+              expiries == null ? timeout : expiries.nanosUntilNext())))) {
         return List.of();
       }
     }
     return List.of();
+  }
+
+  /**
+   * Notices the end of temporary or started access, for which there is no entry about its policy.
+   *
+   * @return the nanoseconds until the next end
+   */
+  private long checkTimeLimits() {
+    long change = store.state().lastPermissionChange();
+    // A revocation must be reported at its own position.
+    if (cursor < change || !call.principal().isAuthorizedByPolicies()) {
+      return Long.MAX_VALUE;
+    }
+    if (ends.hasPassed() || checkedPermissions == UNCHECKED
+        || (checkedPermissions != change && ends.nanosUntilNext() != Long.MAX_VALUE)) {
+      // If a tenant's keys are missing, the next call must check again.
+      checkedPermissions = UNCHECKED;
+      boolean hasAccess = mayReadAny();
+      mayBeRevoked |= hadAccess && !hasAccess;
+      hadAccess = hasAccess;
+      checkedPermissions = change;
+      ends.refresh();
+    }
+    return ends.nanosUntilNext();
   }
 
   /** If not, the watch ends. The client resumes it with a newer token, or is denied then. */

@@ -5,8 +5,11 @@ import io.spike.nexus.api.spike.PolicyCheckRoutes;
 import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.grant.AccessLists;
+import io.spike.nexus.grant.AccessStarts;
+import io.spike.nexus.grant.GrantClock;
 import io.spike.nexus.grant.GrantReview;
 import io.spike.nexus.grant.Grants;
+import io.spike.nexus.grant.OnDemandAccess;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessExplainer;
 import io.spike.nexus.inspect.access.AccessRules;
@@ -25,6 +28,8 @@ public final class PolicyFeature {
   private final PolicyChecks checks;
   private final AccessExplainer explainer;
   private final Grants grants;
+  private final OnDemandAccess onDemand;
+  private final AccessStarts starts;
   private final AuditTrail trail;
   private final AccessRules rules;
   private final boolean lite;
@@ -35,7 +40,10 @@ public final class PolicyFeature {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
     checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), domains);
     explainer = new AccessExplainer(auditing.trail, rules);
-    grants = new Grants(node.reader(), policies, rules, domains, new GrantReview(trail, rules));
+    GrantClock clock = new GrantClock(node.raft().clusterClock(), node.raft()::knowsClusterTime, node.store().policies());
+    grants = new Grants(node.reader(), policies, rules, domains, new GrantReview(trail, rules), clock);
+    onDemand = new OnDemandAccess(node.reader(), policies, rules, clock);
+    starts = new AccessStarts(node.reader(), rules);
     lite = node.config().isLite();
   }
 
@@ -44,7 +52,7 @@ public final class PolicyFeature {
     return lite
         ? List.of()
         : Stream.of(PolicyRoutes.of(policies), PolicyCheckRoutes.of(checks, explainer),
-            AccessRoutes.of(grants, new AccessLists(trail, rules, incidents::flushJournals),
+            AccessRoutes.of(grants, new AccessLists(trail, rules, incidents::flushJournals), onDemand, starts,
                 new AuditSubjectLookup(trail, rules)))
             .flatMap(List::stream)
             .toList();

@@ -95,13 +95,13 @@ final class AccessListing {
         Optional<Grantee> login = describer.findOnlyLogin(each.policy);
         boolean isIdBlocked = Literals.findExact(each.policy.text().spiffeIdPattern()).filter(issuers::isIdBlocked)
             .isPresent();
-        Match match = isIdBlocked
+        Match match = matcher.inTime(each.policy, each.part, isIdBlocked
             ? new Match(AccessEntry.INACTIVE, DenialReason.ID_BLOCKED.code())
             : login
                 .flatMap(
                     grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
                         each.policy, each.part))
-                .orElse(Match.ACTIVE);
+                .orElse(Match.ACTIVE));
         entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, known),
             login.isPresent() ? List.of() : holdersOf(each, known)));
       } else {
@@ -142,7 +142,8 @@ final class AccessListing {
           .or(() -> GrantPolicy.of(each.policy)
               .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
               .map(_ -> Match.possible(
-                  "it was granted to this name in another letter case, or under an ID that the name does not have now")))
+                  "it was granted to this name in another letter case, or under an ID that the name does not have now"))
+              .map(match -> matcher.inTime(each.policy, each.part, match)))
           .ifPresent(match -> add(match,
               describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
     }
@@ -302,7 +303,7 @@ final class AccessListing {
   private static AccessEntry builtIn(String name, String path, Match match, List<AccessHolder> holders) {
     return new AccessEntry(AccessEntry.BUILT_IN, name, "all", path, "", "", match.state(), match.note(),
         holders.stream().flatMap(holder -> Stream.ofNullable(holder.lastUsed())).max(Instant::compareTo).orElse(null),
-        holders);
+        holders, null);
   }
 
   private ListAccessResponse response(List<ListAccessResponse.PastRead> reads, List<String> auditGaps) {

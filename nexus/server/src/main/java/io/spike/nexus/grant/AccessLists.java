@@ -2,21 +2,16 @@ package io.spike.nexus.grant;
 
 import io.spike.api.ListAccessRequest;
 import io.spike.api.ListAccessResponse;
-import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.store.index.AuditFilter;
-import io.spike.store.policy.ReservedPaths;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Lists who has access to what. Thread-safe. */
@@ -38,12 +33,8 @@ public final class AccessLists {
     List<String> silentNodes = request.subject().isEmpty() ? List.of() : flushJournals.call();
     return trail.run(call, (indexReader, view) -> {
       boolean mayAudit = call.principal().mayAudit(call.principal().tenant());
-      if (!mayAudit
-          && !call.permissions().allowsIgnoringTenantState(Operation.POLICY_LIST, ReservedPaths.ACL, view.state())) {
-        throw call.permissions().explainedDenial("this also needs the permission to list policies");
-      }
       Targets targets = new Targets(rules.store(), call, view);
-      GrantTarget target = parseTarget(targets, request.path());
+      GrantTarget target = targets.parseForListing(request.path());
       List<String> auditGaps = new ArrayList<>();
       TargetUses uses = new TargetUses();
       if (!mayAudit) {
@@ -68,19 +59,5 @@ public final class AccessLists {
           ? listing.ofEveryone(auditGaps)
           : listing.ofSubject(request.subject(), auditGaps, silentNodes.isEmpty());
     });
-  }
-
-  private static GrantTarget parseTarget(Targets targets, String path) throws Exception {
-    boolean isEverything = Set.of("", "/", "tenants/").contains(path);
-    Optional<Scope> scope = targets.call().principal().scope();
-    if (isEverything && scope.isEmpty()) {
-      return GrantTarget.root("");
-    }
-    GrantTarget target = targets.parse(isEverything ? scope.orElseThrow().pathPrefix() : path);
-    targets.requireTenant(target);
-    if (!isEverything) {
-      targets.requireUnambiguous(target);
-    }
-    return target;
   }
 }

@@ -3,7 +3,7 @@ package io.spike.nexus.grant;
 import io.spike.api.ErrorCode;
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.GrantAccessResponse;
-import io.spike.api.PutPolicyRequest;
+import io.spike.api.TimeLimit;
 import io.spike.api.access.AccessLevel;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Call;
@@ -15,6 +15,7 @@ import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.policy.TimeLimits;
 import io.spike.nexus.policy.TrustedDomains;
 import io.spike.nexus.subject.Grantee;
 import io.spike.nexus.subject.GranteeResolver;
@@ -23,13 +24,13 @@ import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Literals;
 import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyPeriod;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Turns a grant into a policy, and finds what it would do. Writes nothing. For one read. */
@@ -41,11 +42,18 @@ final class GrantPlanner {
   private final VisibleIssuers issuers;
   private final AccessEvaluator evaluator;
   private final TrustedDomains domains;
+  private final GrantClock clock;
 
-  /** @param replacedVersion 0 for a new policy */
-  record Plan(GrantTarget target, PolicyDraft draft, long replacedVersion, GrantAccessResponse response) {}
+  /**
+   * @param replacedVersion 0 for a new policy
+   * @param superseded the subject's limited grants that this one makes permanent
+   */
+  record Plan(GrantTarget target, PolicyDraft draft, long replacedVersion, List<GrantPolicy> superseded,
+      GrantAccessResponse response) {}
 
-  GrantPlanner(Targets targets, VisibleIssuers issuers, AccessEvaluator evaluator, TrustedDomains domains) {
+  GrantPlanner(Targets targets, VisibleIssuers issuers, AccessEvaluator evaluator, TrustedDomains domains,
+      GrantClock clock) {
+    this.clock = clock;
     this.call = targets.call();
     this.view = targets.view();
     this.targets = targets;
@@ -64,44 +72,71 @@ final class GrantPlanner {
     SubjectName subject = issuers.parse(request.subject());
     Grantee grantee = new GranteeResolver(issuers, target.tenant()).resolve(subject);
     String tenant = Policies.writableTenants(call, target.tenant()).getFirst();
-    Optional<GrantPolicy> existing = findExisting(target, tenant, grantee);
+    TimeLimit limit = request.isLimited() ? GrantPeriods.resolve(request, clock.now()) : null;
+    GrantPolicy.Kind kind = GrantPolicy.Kind.of(TimeLimits.toPeriod(limit));
+    List<GrantPolicy> ofSubject = findGrants(target, tenant, grantee);
+    Optional<GrantPolicy> existing = findExisting(ofSubject, kind, target, tenant, grantee);
+    // A retry would compute another end, which the log would take for another request with the same ID.
+    if (request.forSeconds() != 0 && existing.filter(grant -> targets.isWrittenByCall(tenant, grant)).isPresent()) {
+      limit = TimeLimits.of(existing.get().period());
+    }
     if (existing.isEmpty()) {
       targets.requireUnambiguous(target);
     }
     PolicyDraft draft = target.toDraft(
-        existing.map(grant -> grant.policy().name()).orElseGet(() -> GrantPolicy.nameOf(grantee.subject(), target)),
-        grantee.pattern(), level);
+        existing.map(grant -> grant.policy().name()).orElseGet(() -> GrantPolicy.nameOf(kind, grantee.subject(), target)),
+        grantee.pattern(), level).withTimeLimit(limit, request.permanent());
     if (draft.validationError() != null) {
       throw Failure.badRequest("this grant does not fit into a policy: " + draft.validationError()
           + "; name a shorter path or a single identity");
     }
-    boolean isChange = existing.filter(grant -> grant.level() == level && grant.grantee().equals(grantee.pattern()))
-        .isEmpty();
     ActivePolicy policy = draft.toActivePolicy(tenant);
+    boolean isChange = existing.filter(grant -> grant.level() == level && grant.grantee().equals(grantee.pattern())
+        && grant.period().equals(policy.text().period())).isEmpty();
+    GrantPeriods periods = new GrantPeriods(
+        ofSubject.stream().filter(grant -> grant.kind() != kind && !grant.period().isStarted()).toList());
+    List<String> notes = notes(target, tenant, grantee);
+    notes.addAll(notesOnPeriod(policy.text().period(), existing.filter(_ -> isChange)));
     return new Plan(target, draft, existing.map(grant -> grant.policy().version()).orElse(0L),
-        new GrantAccessResponse(grantee.subject(), tenant,
-            new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(), draft.permissions(),
-                OptionalLong.empty(), draft.excludePatterns()),
-            isChange, existing.map(grant -> grant.level().wire()).orElse(""), describeReach(target),
-            notes(target, tenant, grantee), findAmbiguity(request.subject(), subject, grantee)
+        request.permanent() ? periods.findSuperseded(policy) : List.of(),
+        new GrantAccessResponse(grantee.subject(), tenant, draft.toRequest(), isChange,
+            existing.filter(grant -> !clock.hasEnded(grant.period())).map(grant -> grant.level().wire()).orElse(""),
+            describeReach(target), notes, findAmbiguity(request.subject(), subject, grantee)
+                .or(() -> periods.findObstacle(policy, existing, request.permanent()))
                 .orElseGet(() -> findObstacle(target, subject, grantee, policy)),
             null));
+  }
+
+  private List<String> notesOnPeriod(PolicyPeriod period, Optional<GrantPolicy> replaced) {
+    List<String> notes = new ArrayList<>();
+    if (clock.hasEnded(period)) {
+      notes.add("it expired at " + period.end());
+    }
+    replaced.map(GrantPolicy::period).filter(before -> before.isLimited() && !clock.hasEnded(before))
+        .ifPresent(before -> notes.add("this replaces the grant" + before.describe()
+            + (before.isOnDemand() ? ", and ends the access that was started from it" : "")));
+    return notes;
   }
 
   /**
    * The subject may have been spelled differently then, or have had another ID. A grant whose own subject has lost the ID does not
    * count, because revoking that subject would remove it.
    */
-  private Optional<GrantPolicy> findExisting(GrantTarget target, String tenant, Grantee grantee) throws Failure {
-    List<GrantPolicy> found = targets.grantsOn(target, tenant).stream()
+  private List<GrantPolicy> findGrants(GrantTarget target, String tenant, Grantee grantee) {
+    return targets.grantsOn(target, tenant).stream()
         .filter(grant -> grant.subject().equals(grantee.subject()) || (grant.grantee().equals(grantee.pattern())
             && (grant.subject().isEmpty() || new PolicyDescriber(call, issuers).verifiedGrantee(grant).isPresent())))
         .toList();
+  }
+
+  private Optional<GrantPolicy> findExisting(List<GrantPolicy> ofSubject, GrantPolicy.Kind kind, GrantTarget target,
+      String tenant, Grantee grantee) throws Failure {
+    List<GrantPolicy> found = ofSubject.stream().filter(grant -> grant.kind() == kind).toList();
     if (found.size() > 1) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "the subject has several grants on this path; revoke them, and grant again");
     }
-    String name = GrantPolicy.nameOf(grantee.subject(), target);
+    String name = GrantPolicy.nameOf(kind, grantee.subject(), target);
     if (found.isEmpty() && view.tenantNumber(tenant).flatMap(number -> view.policy(number, name)).isPresent()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "the policy '" + name + "' has other rules than a grant; review and delete it, and grant again");

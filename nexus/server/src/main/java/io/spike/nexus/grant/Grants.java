@@ -14,12 +14,14 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.nexus.policy.Policies;
+import io.spike.nexus.policy.TimeLimits;
 import io.spike.nexus.policy.TrustedDomains;
 import io.spike.nexus.subject.Grantee;
 import io.spike.nexus.subject.GranteeResolver;
 import io.spike.nexus.subject.SubjectName;
 import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.log.LogPosition;
+import io.spike.store.policy.PolicyPeriod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Grants and revokes access, by writing and deleting policies with the caller's own authority. Thread-safe. */
 public record Grants(LogReader reader, Policies policies, AccessRules rules, TrustedDomains domains,
-    GrantReview review) {
+    GrantReview review, GrantClock clock) {
 
   private static final int MAX_DRAFTS = 500;
 
@@ -50,9 +52,13 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
     if (!response.obstacle().isEmpty()) {
       throw Failure.badRequest(response.obstacle());
     }
+    clock.requireFuture(TimeLimits.toPeriod(plan.draft().timeLimit()));
     LogPosition position = response.changed()
         ? policies.putIn(call, response.tenant(), plan.draft(), OptionalLong.of(plan.replacedVersion()))
         : planned.position();
+    for (GrantPolicy superseded : plan.superseded()) {
+      position = policies.deleteIn(call, response.tenant(), superseded.policy());
+    }
     return new Result<>(new GrantAccessResponse(response.subject(), response.tenant(), response.policy(),
         response.changed(), response.previousLevel(), response.reach(),
         Stream.concat(review.notesOn(call, plan.target(), response).stream(), response.notes().stream()).toList(), "",
@@ -71,7 +77,7 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
     for (Issuer draft : drafts) {
       issuers.assume(draft);
     }
-    return new GrantPlanner(targets, issuers, rules.evaluator(targets.view()), domains).plan(request);
+    return new GrantPlanner(targets, issuers, rules.evaluator(targets.view()), domains, clock).plan(request);
   }
 
   public Result<RevokeAccessResponse> revoke(Call call, RevokeAccessRequest request) throws Exception {
@@ -97,20 +103,32 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
             || grantee.filter(each -> each.pattern().equals(grant.grantee()) || each.subject().equals(grant.subject()))
                 .isPresent())
         .map(grant -> new Stored(tenant, grant))).toList();
-    List<String> names = found.stream().map(stored -> stored.grant().subject())
+    List<String> names = found.stream().filter(stored -> !stored.grant().period().isStarted())
+        .map(stored -> stored.grant().subject())
         .filter(name -> subject.isSpelledBy(name, String::equals)).distinct().toList();
     if (names.size() > 1) {
       throw Failure.badRequest(
           "this name has grants at several issuers; revoke each one that you mean: " + String.join(", ", names));
     }
     if (!found.isEmpty()) {
-      return new Revocation(found, true);
+      return new Revocation(Stream.concat(found.stream(), found.stream().flatMap(stored -> startsOf(targets, stored)))
+          .distinct().toList(), true);
     }
     targets.requireTenant(target);
     targets.requireUnambiguous(target);
-    String name = GrantPolicy.nameOf(grantee.map(Grantee::subject).orElse(request.subject()), target);
+    List<String> pastNames = Stream.of(GrantPolicy.Kind.values())
+        .map(kind -> GrantPolicy.nameOf(kind, grantee.map(Grantee::subject).orElse(request.subject()), target)).toList();
     return new Revocation(found, tenants.stream().flatMap(tenant -> targets.view().tenantNumber(tenant).stream())
-        .anyMatch(tenant -> rules.store().policies().history(tenant, name, 0, 1).isPresent()));
+        .anyMatch(tenant -> pastNames.stream()
+            .anyMatch(name -> rules.store().policies().history(tenant, name, 0, 1).isPresent())));
+  }
+
+  /** They end with their grant anyway. Deleting them frees their share of the tenant's limit. */
+  private static Stream<Stored> startsOf(Targets targets, Stored stored) {
+    return targets.grantsOn(stored.grant().target(), stored.tenant()).stream()
+        .filter(grant -> grant.period().source() instanceof PolicyPeriod.Source source
+            && source.name().equals(stored.grant().policy().name()))
+        .map(grant -> new Stored(stored.tenant(), grant));
   }
 
   private interface Reading<T> {

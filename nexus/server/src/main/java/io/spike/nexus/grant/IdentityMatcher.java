@@ -20,7 +20,19 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
   /** The strongest match of any identity with a policy that reaches the target. */
   Optional<Match> byPolicy(List<SubjectIdentity> identities, ActivePolicy policy, GrantTarget target) {
     return identities.stream().flatMap(identity -> byPolicy(identity, policy, target).stream())
-        .min(Match.STRONGEST_FIRST);
+        .min(Match.STRONGEST_FIRST).map(match -> inTime(policy, target, match));
+  }
+
+  /** The match, unless the policy's access has ended. Access on demand needs nobody's consent, so it counts. */
+  Match inTime(ActivePolicy policy, GrantTarget target, Match match) {
+    if (!policy.text().period().isLimited()) {
+      return match;
+    }
+    return switch (evaluator.stateOf(policy, Targets.probe(target).path())) {
+      case IN_FORCE, ON_DEMAND -> match;
+      case EXPIRED -> new Match(AccessEntry.INACTIVE, "expired");
+      case WITHDRAWN -> new Match(AccessEntry.INACTIVE, "its on-demand grant was changed or revoked");
+    };
   }
 
   private Optional<Match> byPolicy(SubjectIdentity identity, ActivePolicy policy, GrantTarget target) {
@@ -45,6 +57,11 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
     }
     if (!target.isReachedBy(policy, identity.ids())) {
       return Optional.empty();
+    }
+    String group = policy.text().period().requiredGroup();
+    if (!group.isEmpty() && !identity.principal().grantees().contains(group)) {
+      return Optional.of(Match.possible("it needs a login that shows the subject to be in " + group))
+          .filter(_ -> identity.mayBeIn(group));
     }
     if (identity.relation() != SubjectIdentity.Relation.ANY_MEMBER || identity.ids().isSingle()) {
       return Optional.of(certain(identity));
@@ -88,7 +105,8 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
 
   /** Whether a policy may allow any of the identities a request on a path that stands for an operation. */
   boolean mayAllow(List<SubjectIdentity> identities, ActivePolicy policy, AccessRequest request) {
-    if (!policy.text().permits(request.permission()) || !policy.appliesTo(request.path(), request.permission())) {
+    if (!policy.text().permits(request.permission()) || !policy.appliesTo(request.path(), request.permission())
+        || !evaluator.stateOf(policy, request.path()).countsAsAccess()) {
       return false;
     }
     AccessEvaluator assumed = evaluator.assuming(Optional.of(policy));

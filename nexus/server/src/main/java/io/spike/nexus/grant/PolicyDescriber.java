@@ -5,6 +5,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.nexus.policy.TimeLimits;
 import io.spike.nexus.subject.Grantee;
 import io.spike.nexus.subject.GranteeResolver;
 import io.spike.nexus.subject.VisibleIssuers;
@@ -33,7 +34,7 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
       List<AccessEntry.AccessHolder> holders) {
     if (!isVisible(tenant, policy)) {
       return new AccessEntry(AccessEntry.POLICY, "a policy of another administrator", "", "", "", "", match.state(),
-          match.note(), null, List.of());
+          match.note(), null, List.of(), null);
     }
     PolicyText text = policy.text();
     Optional<GrantPolicy> grant = GrantPolicy.of(policy);
@@ -46,7 +47,8 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
             .orElseGet(() -> text.permissions().stream().map(Permission::wireName).collect(Collectors.joining(","))),
         // A system policy's patterns can name other tenants.
         isOwn || grant.isPresent() ? path : "", tenant, policy.name(), match.state(), match.note(), lastUsed,
-        holders.stream().filter(holder -> !subject.equals(Optional.of(holder.subject()))).toList());
+        holders.stream().filter(holder -> !subject.equals(Optional.of(holder.subject()))).toList(),
+        TimeLimits.of(text.period()));
   }
 
   /** The login or role for which a grant was made, if it is still the only one with that ID. */

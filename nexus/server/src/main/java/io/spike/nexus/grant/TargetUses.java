@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Who has read or written the secrets of a target. Only for a caller with audit authority there. For one read. */
 final class TargetUses {
@@ -82,7 +83,8 @@ final class TargetUses {
 
   private static boolean isAttributedTo(SubjectName subject, IndexedRecord use) {
     return subject instanceof SubjectName.Group(IssuerScopedName group)
-        ? use.access().policy().startsWith("policy " + GrantPolicy.nameOf(group.toGrantee(), GrantTarget.root("")))
+        ? Stream.of(GrantPolicy.Kind.values()).anyMatch(kind -> use.access().policy()
+            .startsWith("policy " + GrantPolicy.nameOf(kind, group.toGrantee(), GrantTarget.root(""))))
         : subject.isSpelledBy(use.access().login(), String::equalsIgnoreCase);
   }
 

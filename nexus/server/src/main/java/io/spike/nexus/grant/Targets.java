@@ -15,6 +15,7 @@ import io.spike.store.EventStore;
 import io.spike.store.policy.ReservedPaths;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks the path of a request against the caller's scope and against what is stored. For one read. */
 record Targets(EventStore store, Call call, ReadView view) {
@@ -36,6 +37,28 @@ record Targets(EventStore store, Call call, ReadView view) {
       Policies.requirePoliciesReadable(store, tenant.get());
     }
     return target;
+  }
+
+  /** Like {@link #parse}, for a caller who must be allowed to list policies. Without a path, all that it administers. */
+  GrantTarget parseForListing(String path) throws Exception {
+    if (!call.principal().mayAudit(call.principal().tenant())
+        && !call.permissions().allowsIgnoringTenantState(Operation.POLICY_LIST, ReservedPaths.ACL, view.state())) {
+      throw call.permissions().explainedDenial("this also needs the permission to list policies");
+    }
+    Optional<Scope> scope = call.principal().scope();
+    if (isEverything(path) && scope.isEmpty()) {
+      return GrantTarget.root("");
+    }
+    GrantTarget target = parse(isEverything(path) ? scope.orElseThrow().pathPrefix() : path);
+    requireTenant(target);
+    if (!isEverything(path)) {
+      requireUnambiguous(target);
+    }
+    return target;
+  }
+
+  static boolean isEverything(String path) {
+    return Set.of("", "/", "tenants/").contains(path);
   }
 
   void requireTenant(GrantTarget target) throws Failure {
@@ -110,6 +133,11 @@ record Targets(EventStore store, Call call, ReadView view) {
   List<GrantPolicy> grantsOn(GrantTarget target, String tenant) {
     return view.tenantNumber(tenant).stream().flatMap(number -> view.policies(number).stream())
         .flatMap(policy -> GrantPolicy.of(policy).stream()).filter(grant -> grant.target().equals(target)).toList();
+  }
+
+  /** Whether an earlier attempt of this call stored the grant, among this tenant's policies. */
+  boolean isWrittenByCall(String tenant, GrantPolicy grant) {
+    return store.policies().isWrittenBy(view.tenantNumber(tenant).orElseThrow(), grant.policy(), call.requestId());
   }
 
   /** A request that shows whether roles, tenants and issuers let a caller use the target. No secret's own settings restrict it. */

@@ -8,6 +8,7 @@ import io.spike.identity.PeerRefusedException;
 import io.spike.identity.http.BodyTooLargeException;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.access.TimedPolicyLookup;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.PositionException;
 import io.spike.nexus.log.RefusedException;
@@ -68,6 +69,7 @@ final class Failures {
       case StoreClosedException _ ->
         Failure.notReady(Reason.TIMEOUT, "this node is shutting down; retry on another node");
       case UnavailableException e -> of(e);
+      case TimedPolicyLookup.UnknownTimeException e -> Failure.notReady(Reason.LAGGING, String.valueOf(e.getMessage()));
       case TimeoutException _ -> Failure.notReady(Reason.TIMEOUT, "the request timed out");
       default -> unexpected(failure);
     };

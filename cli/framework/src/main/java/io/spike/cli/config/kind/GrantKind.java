@@ -9,6 +9,7 @@ import io.spike.api.PreviewGrantRequest;
 import io.spike.api.access.AccessLevel;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.cli.command.TimeLimitText;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;
 import io.spike.cli.config.model.Configuration;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The plain form of a policy. A plan replaces it with its policy, so the two are compared and pruned together. */
 public final class GrantKind implements ObjectKind {
@@ -32,6 +34,7 @@ public final class GrantKind implements ObjectKind {
   private static final String SUBJECT = "subject";
   private static final String PATH = "path";
   private static final String LEVEL = "level";
+  private static final String GRANT_PREFIX = "(grant|temporary|on-demand):";
 
   @Override
   public String name() {
@@ -41,12 +44,19 @@ public final class GrantKind implements ObjectKind {
   @Override
   public ObjectType type() {
     return ObjectType.EMPTY.required(FieldType.TEXT, SUBJECT, PATH).required(FieldType.oneOf(AccessLevel.wireNames()),
-        LEVEL);
+        LEVEL).optional(FieldType.TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND, TimeLimitText.REASON);
+  }
+
+  @Override
+  public Values validate(Values desired) throws CommandException {
+    PolicyKind.timeLimitOf(desired).parse();
+    return desired;
   }
 
   @Override
   public String nameOf(Values values) {
-    return values.text(SUBJECT) + " on " + values.text(PATH);
+    String limit = PolicyKind.timeLimitOf(values).saysPermanent() ? "" : PolicyKind.timeLimitOf(values).describe();
+    return values.text(SUBJECT) + " on " + values.text(PATH) + (limit.isEmpty() ? "" : " " + limit);
   }
 
   @Override
@@ -77,8 +87,14 @@ public final class GrantKind implements ObjectKind {
       if (issuer.tenant().isEmpty() || issuer.tenant().equals(grant.tenant()))
         drafts.add(IssuerFields.toIssuer(issuer.values()).toBuilder().keys("").caBundle("").build());
     }
+    Values values = grant.values();
+    TimeLimitText limit = PolicyKind.timeLimitOf(values);
+    GrantAccessRequest request = new GrantAccessRequest(values.text(SUBJECT), values.text(PATH), values.text(LEVEL),
+        limit.parse(), 0, limit.saysPermanent());
     GrantAccessResponse preview = cluster.client().call(PolicyEndpoints.PREVIEW_GRANT,
-        new PreviewGrantRequest(grant.values().toMessage(GrantAccessRequest.class), drafts));
+        new PreviewGrantRequest(request, drafts));
+    if (request.isLimited() && preview.policy().timeLimit() == null)
+      throw CommandException.usage("this node does not know grants with a time limit; finish the upgrade first.");
     // A block must not stop a plan that leaves the grant as it is.
     if (!preview.obstacle().isEmpty() && preview.changed())
       throw CommandException.usage(preview.obstacle() + ".");
@@ -93,12 +109,12 @@ public final class GrantKind implements ObjectKind {
   /** Replaces each policy with its grant, if that would yield the same policy in a new cluster with the same issuers. */
   public static Configuration fromPolicies(Cluster cluster, Configuration stored) throws CommandException {
     if (stored.objects().stream()
-        .noneMatch(object -> object.kind().equals(Kinds.POLICY) && object.name().startsWith("grant:")))
+        .noneMatch(object -> object.kind().equals(Kinds.POLICY) && object.name().matches(GRANT_PREFIX + ".*")))
       return stored;
     Map<List<String>, AccessEntry> grants = new HashMap<>();
     cluster.client().call(PolicyEndpoints.LIST_ACCESS, new ListAccessRequest("", "")).entries().stream()
         .filter(entry -> entry.kind().equals(AccessEntry.GRANT) && entry.state().equals(AccessEntry.ACTIVE)
-            && entry.policy().equals("grant:" + entry.subject() + ":" + entry.path()))
+            && entry.policy().matches(GRANT_PREFIX + Pattern.quote(entry.subject() + ":" + entry.path())))
         .forEach(entry -> grants.put(List.of(entry.tenant(), entry.policy()), entry));
     Configuration plain = new Configuration();
     for (ConfigObject object : stored.objects()) {
@@ -108,7 +124,8 @@ public final class GrantKind implements ObjectKind {
       ConfigObject grant = entry == null || needsPastLogin(entry.subject(), object.values().text("spiffeidPattern"))
           ? object
           : ConfigObject.of(Kinds.GRANT,
-              new Values(Map.of(SUBJECT, entry.subject(), PATH, entry.path(), LEVEL, entry.level())),
+              PolicyKind.withTimeLimitOf(object.values(),
+                  new Values(Map.of(SUBJECT, entry.subject(), PATH, entry.path(), LEVEL, entry.level()))),
               object.location());
       plain.add(grant.tenant().equals(object.tenant()) ? grant : object);
     }

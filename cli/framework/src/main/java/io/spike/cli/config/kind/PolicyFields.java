@@ -1,8 +1,11 @@
 package io.spike.cli.config.kind;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.access.ExclusionMarker;
+import io.spike.api.TimeLimit;
+import io.spike.api.access.PolicyMarker;
 import io.spike.api.secret.Validation;
+import io.spike.cli.command.TimeLimitText;
+import io.spike.cli.config.model.Values;
 import io.spike.cli.line.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +28,8 @@ public final class PolicyFields {
   /** By lowercase spelling: Go SPIKE prints lowercase names in YAML, and misspells one in JSON. */
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
       "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions", "group",
-      "group", "excludepatterns", "excludePatterns");
+      "group", "excludepatterns", "excludePatterns", "until", TimeLimitText.UNTIL, "ondemand", TimeLimitText.ON_DEMAND,
+      "reason", TimeLimitText.REASON);
   /** Server-set or descriptive fields, which do not affect what a policy allows. */
   private static final Set<String> IGNORED_FIELDS = Set.of("id", "createdat", "updatedat", "version", "idregex",
       "pathregex", "description");
@@ -39,15 +43,39 @@ public final class PolicyFields {
       String spelling = String.valueOf(entry.getKey()).toLowerCase(Locale.ROOT);
       if (IGNORED_FIELDS.contains(spelling))
         continue;
+      if (spelling.equals("timelimit")) {
+        fields.putAll(TimeLimitText.of(parseJsonLimit(file, entry.getValue())).toFields());
+        continue;
+      }
       String field = FIELDS.get(spelling);
       if (field == null)
         throw CommandException.usage(file + ": unknown field '" + entry.getKey()
-            + "'; a policy has name, spiffeidPattern, pathPattern and permissions. It can also have excludePatterns.");
+            + "'; a policy has name, spiffeidPattern, pathPattern and permissions. It can also have excludePatterns, until and reason.");
       if (fields.put(field, entry.getValue()) != null)
         throw CommandException.usage(file + ": " + field + " is given twice, in different spellings; keep only one.");
     }
-    return validatePolicy(text(file, fields, "name"), grantee(file, fields),
-        text(file, fields, "pathPattern"), permissions(file, fields), exclusions(file, fields), file + ": ");
+    TimeLimitText limitText = new TimeLimitText(optionalText(file, fields, TimeLimitText.UNTIL),
+        optionalText(file, fields, TimeLimitText.ON_DEMAND), optionalText(file, fields, TimeLimitText.REASON));
+    TimeLimit limit;
+    try {
+      limit = limitText.parse();
+    } catch (CommandException e) {
+      throw CommandException.usage(file + ": " + e.getMessage());
+    }
+    return validatePolicy(text(file, fields, "name"), grantee(file, fields), text(file, fields, "pathPattern"),
+        PolicyMarker.TIME_LIMIT.removeFrom(permissions(file, fields), limit != null), exclusions(file, fields),
+        file + ": ").withTimeLimit(limit, limitText.saysPermanent());
+  }
+
+  /** The form that {@code spike policy get -f json} prints. */
+  private static TimeLimit parseJsonLimit(String file, @Nullable Object value) throws CommandException {
+    if (value instanceof Map<?, ?> fields)
+      return new Values(fields).toMessage(TimeLimit.class);
+    throw CommandException.usage(file + ": timeLimit must be a map; write 'until: DATE' instead.");
+  }
+
+  private static String optionalText(String file, Map<?, ?> fields, String field) throws CommandException {
+    return fields.containsKey(field) ? text(file, fields, field) : "";
   }
 
   private static String grantee(String file, Map<?, ?> fields) throws CommandException {
@@ -88,7 +116,7 @@ public final class PolicyFields {
    */
   public static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern,
       List<String> markedPermissions, List<String> excludePatterns, String errorPrefix) throws CommandException {
-    List<String> permissions = ExclusionMarker.removeFrom(markedPermissions, excludePatterns);
+    List<String> permissions = PolicyMarker.EXCLUSIONS.removeFrom(markedPermissions, !excludePatterns.isEmpty());
     List<String> distinctPermissions = new ArrayList<>();
     for (String permission : permissions) {
       String word = requirePermission(permission.strip(), errorPrefix);

@@ -8,6 +8,7 @@ import io.spike.api.RespellPoliciesRequest;
 import io.spike.api.RespellPoliciesResponse;
 import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.cli.command.TimeLimitText;
 import io.spike.cli.config.model.Cluster;
 import io.spike.cli.config.model.ConfigObject;
 import io.spike.cli.config.model.FieldType;
@@ -21,6 +22,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,8 @@ public final class PolicyKind implements ObjectKind {
   private static final int RESPELL_BATCH = 50;
 
   /** The fields that can change. */
-  public static final List<String> FIELDS = List.of(GRANTEE, PATH, EXCLUSIONS, PERMISSIONS);
+  public static final List<String> FIELDS = List.of(GRANTEE, PATH, EXCLUSIONS, PERMISSIONS, TimeLimitText.UNTIL,
+      TimeLimitText.ON_DEMAND, TimeLimitText.REASON);
 
   @Override
   public String name() {
@@ -52,7 +55,8 @@ public final class PolicyKind implements ObjectKind {
   public ObjectType type() {
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, GRANTEE, "group")
         .required(FieldType.TEXT, PATH).optional(FieldType.TEXT_SET, EXCLUSIONS)
-        .required(FieldType.TEXT_SET, PERMISSIONS);
+        .required(FieldType.TEXT_SET, PERMISSIONS)
+        .optional(FieldType.TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND, TimeLimitText.REASON);
   }
 
   @Override
@@ -62,9 +66,24 @@ public final class PolicyKind implements ObjectKind {
   }
 
   static Values values(String tenant, PutPolicyRequest policy) {
-    return new Values(Map.of("tenant", tenant, "name", policy.name(), GRANTEE, policy.spiffeIdPattern(), PATH,
-        policy.pathPattern(), EXCLUSIONS, policy.excludePatterns(), PERMISSIONS,
+    Map<String, Object> fields = new HashMap<>(Map.of("tenant", tenant, "name", policy.name(), GRANTEE,
+        policy.spiffeIdPattern(), PATH, policy.pathPattern(), EXCLUSIONS, policy.excludePatterns(), PERMISSIONS,
         policy.permissions().stream().distinct().toList()));
+    fields.putAll(TimeLimitText.of(policy.timeLimit()).toFields());
+    if (policy.permanent())
+      fields.putIfAbsent(TimeLimitText.UNTIL, TimeLimitText.NEVER);
+    return new Values(fields);
+  }
+
+  static TimeLimitText timeLimitOf(Values values) {
+    return new TimeLimitText(values.text(TimeLimitText.UNTIL), values.text(TimeLimitText.ON_DEMAND),
+        values.text(TimeLimitText.REASON));
+  }
+
+  /** The server does not store that a policy was declared permanent. */
+  @Override
+  public Values complete(Values desired, Values stored) {
+    return timeLimitOf(desired).saysPermanent() ? desired.without(TimeLimitText.UNTIL) : desired;
   }
 
   @Override
@@ -86,11 +105,18 @@ public final class PolicyKind implements ObjectKind {
                   values.texts(PERMISSIONS), OptionalLong.empty(), values.texts(EXCLUSIONS)))
               .toList(), false));
       response.policies().forEach(policy -> byName.computeIfPresent(policy.name(),
-          (_, old) -> new StoredObject(values(tenant, policy), old.version(), "", describeRespelling(policy))));
+          (_, old) -> new StoredObject(withTimeLimitOf(old.values(), values(tenant, policy)), old.version(), "",
+              describeRespelling(policy))));
       response.failed().forEach(name -> byName.computeIfPresent(name, (_, old) -> new StoredObject(old.values(),
           old.version(), "", "another cluster would reject its patterns; correct what 'spike policy lint' reports")));
     }
     return List.copyOf(byName.values());
+  }
+
+  static Values withTimeLimitOf(Values source, Values values) {
+    Map<Object, Object> fields = new LinkedHashMap<>(values.map());
+    fields.putAll(timeLimitOf(source).toFields());
+    return new Values(fields);
   }
 
   public static String describeRespelling(PutPolicyRequest policy) {
@@ -115,7 +141,8 @@ public final class PolicyKind implements ObjectKind {
     List<ObjectChange> changes = new ArrayList<>();
     for (PutPolicyRequest policy : desired) {
       ConfigObject object = new ConfigObject(kind, values("", policy), policy.name());
-      ObjectChange.between(object, unmatched.remove(policy.name()), object.values()).ifPresent(changes::add);
+      ObjectChange.between(object, unmatched.remove(policy.name()), kind.complete(object.values(), Values.NONE))
+          .ifPresent(changes::add);
     }
     if (prune)
       unmatched.values().forEach(stored -> changes.add(ObjectChange.removal(kind, stored)));
@@ -131,7 +158,7 @@ public final class PolicyKind implements ObjectKind {
         .forEach(finding -> findings.add(new Step.Effect(Step.Impact.NOTE, finding.fullText()))));
     removedExclusions(change)
         .forEach(pattern -> findings.add(new Step.Effect(Step.Impact.REMOVAL, "the exclusion " + pattern)));
-    boolean mayWiden = change.changes(GRANTEE, PATH)
+    boolean mayWiden = change.changes(GRANTEE, PATH, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND)
         || !change.before().texts(PERMISSIONS).containsAll(policy.permissions())
         || !removedExclusions(change).isEmpty();
     return new Step(change, () -> write(cluster, change), mayWiden, findings);
@@ -148,7 +175,7 @@ public final class PolicyKind implements ObjectKind {
         .filter(Predicate.not(change.after().texts(EXCLUSIONS)::contains)).toList();
   }
 
-  private static void write(Cluster cluster, ObjectChange change) {
+  private static void write(Cluster cluster, ObjectChange change) throws CommandException {
     if (cluster.isPilot() || change.tenant().isEmpty())
       writeOwn(cluster.client(), change);
     else if (change.action() == ObjectChange.Action.REMOVE)
@@ -160,17 +187,18 @@ public final class PolicyKind implements ObjectKind {
   }
 
   /** Makes a change in the caller's own tenant. */
-  public static void writeOwn(SpikeClient client, ObjectChange change) {
+  public static void writeOwn(SpikeClient client, ObjectChange change) throws CommandException {
     if (change.action() == ObjectChange.Action.REMOVE)
       client.deletePolicy(change.name(), expectedVersion(change));
     else
       client.putPolicy(request(change));
   }
 
-  private static PutPolicyRequest request(ObjectChange change) {
+  private static PutPolicyRequest request(ObjectChange change) throws CommandException {
     Values after = change.after();
     return new PutPolicyRequest(change.name(), after.text(GRANTEE), after.text(PATH), after.texts(PERMISSIONS),
-        expectedVersion(change), after.texts(EXCLUSIONS), !removedExclusions(change).isEmpty());
+        expectedVersion(change), after.texts(EXCLUSIONS), !removedExclusions(change).isEmpty(),
+        timeLimitOf(after).parse(), timeLimitOf(change.object().values()).saysPermanent());
   }
 
   /** A server that reports no versions does not support check-and-set. */

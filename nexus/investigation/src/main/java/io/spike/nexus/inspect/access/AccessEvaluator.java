@@ -14,6 +14,7 @@ import io.spike.store.StoredPolicies;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
+import io.spike.store.policy.PolicyState;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.util.HashMap;
@@ -97,6 +98,20 @@ public final class AccessEvaluator {
     AccessEvaluator changed = new AccessEvaluator(this, null);
     changed.policySets.put(tenant, proposed);
     return changed;
+  }
+
+  /** As if every caller had started the access that it has on demand. Never for deciding what the report's reader may see. */
+  public AccessEvaluator countingOnDemand() {
+    return new AccessEvaluator(this, (caller, path, permission) -> policies.findAllowingPolicy(caller, path, permission)
+        .or(() -> policySetsFor(path).stream().flatMap(set -> set.findOnDemandPolicy(caller, path, permission).stream())
+            .findFirst()));
+  }
+
+  /** The state of one of the policies that {@link #policySetsFor} has returned for this path. */
+  public PolicyState stateOf(ActivePolicy policy, String path) {
+    return policySetsFor(path).stream()
+        .filter(set -> set.policy(policy.name()).filter(own -> own.sequence() == policy.sequence()).isPresent())
+        .map(set -> set.stateOf(policy)).findFirst().orElse(PolicyState.IN_FORCE);
   }
 
   /** As if {@code policy} were the only one and matched the request; with an empty one, as if there were none. */
@@ -196,8 +211,9 @@ public final class AccessEvaluator {
   }
 
   private PolicySet policySet(int tenant) {
-    return policySets.computeIfAbsent(tenant, _ -> PolicySet.of(store.tenants().name(tenant).orElse(""),
-        store.keys().isTenantLoaded(tenant) ? view.policies(tenant) : List.of()));
+    return policySets.computeIfAbsent(tenant, _ -> store.keys().isTenantLoaded(tenant)
+        ? view.policySet(tenant)
+        : PolicySet.of(store.tenants().name(tenant).orElse(""), List.of()));
   }
 
   /** The system tenant if the path's does not exist. */

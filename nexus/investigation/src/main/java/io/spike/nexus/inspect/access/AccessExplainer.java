@@ -151,7 +151,7 @@ public final class AccessExplainer {
         .combine(principal.grantees().stream().map(grantee -> view.explain(grantee, path, permission)).toList())
         .nearMisses().stream().filter(near -> maySee(call, near.policy()))
         .map(near -> new ExplainAnswer.Near(version(near.policy(), view.position().clusterEpoch()),
-            near.mismatch().description()))
+            near.description()))
         .toList();
   }
 

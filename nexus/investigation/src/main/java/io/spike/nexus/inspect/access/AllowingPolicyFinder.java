@@ -6,6 +6,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.GroupMember;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
@@ -87,7 +88,9 @@ public final class AllowingPolicyFinder {
     Optional<Permission> permission = Operation.permission(access.operation());
     PolicyText text = singlePolicy.all().getFirst().text();
     // A record has no groups, so any login counts as a member.
-    String grantee = text.isForGroup() && !access.login().isEmpty() ? text.spiffeIdPattern() : access.actor();
+    String group = text.period().requiredGroup();
+    String id = group.isEmpty() ? access.actor() : GroupMember.of(access.actor(), List.of(group));
+    String grantee = text.isForGroup() && !access.login().isEmpty() ? text.spiffeIdPattern() : id;
     // A listing records its prefix, and is allowed name by name.
     return (permission.isPresent() && !access.operation().equals(Operation.SECRET_LIST.auditName()))
         ? singlePolicy.findAllowingPolicy(grantee, authorizedPath(access), permission.get()).isPresent()

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,10 +99,13 @@ public final class DenialExplainer {
       List<String> grantees = access.policy().equals(DenialReason.ID_BLOCKED.code())
           ? List.of()
           : callers.ofRecord(id, access.login(), sequence).principal().grantees();
-      Explanation.combine(grantees.stream()
-          .map(grantee -> store.history().asOf(sequence).explain(grantee, access.path(), permission.get())).toList())
-          .nearMisses().stream()
-          .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(nearMisses::add);
+      // The clock of the node that denied it, or that of the leader, may have been slow.
+      LongSupplier time = () -> Math.max(access.lastTime(), store.auditLog().newReader().timeOf(sequence));
+      List<Explanation.NearMiss> closest = Explanation.combine(grantees.stream()
+          .map(grantee -> store.history().asOf(sequence).explain(grantee, access.path(), permission.get(), time))
+          .toList()).nearMisses();
+      closest.stream().filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss)
+          .forEach(nearMisses::add);
       lostPermission = grantees.stream()
           .flatMap(
               grantee -> store.policies().lastRevocation(grantee, access.path(), permission.get(), sequence).stream())
@@ -111,7 +115,8 @@ public final class DenialExplainer {
           view.state().sequence());
       allowedNow = now.canAuthenticate() && AccessRequest.of(access)
           .filter(request -> rules.evaluator(call, view).decide(now.principal(), request).succeeds()).isPresent();
-      grant = AccessRequest.of(access)
+      // Someone has decided that this caller gets no standing access.
+      grant = AccessRequest.of(access).filter(_ -> closest.stream().noneMatch(Explanation.NearMiss::isDueToPeriod))
           .filter(request -> now.canAuthenticate() && !id.equals(Credential.ANONYMOUS.id())
               && call.principal().mayAudit(TenantPath.tenantOfPrefix(request.path())))
           .flatMap(request -> new GrantAdvisor(rules.evaluator(call, view), rules.issuers(call, view))
@@ -133,7 +138,7 @@ public final class DenialExplainer {
 
   private WhyAnswer.Near toNearMiss(Explanation.NearMiss nearMiss) {
     var policy = nearMiss.policy();
-    return new WhyAnswer.Near(policy.name(), policy.version(), nearMiss.mismatch().description(),
+    return new WhyAnswer.Near(policy.name(), policy.version(), nearMiss.description(),
         policy.text().spiffeIdPattern(), policy.text().pathPattern(), author(policy.sequence()),
         position(policy.sequence()));
   }

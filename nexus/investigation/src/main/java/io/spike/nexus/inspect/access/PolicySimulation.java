@@ -65,7 +65,7 @@ public final class PolicySimulation {
       String tenant = call.principal().scope().map(Scope::tenant).orElse("");
       int number = store.tenants().number(tenant).orElseThrow(() -> Failure.notFound("there is no such tenant"));
       PolicySet before = store.policies().activePolicies(number);
-      PolicySet proposed = apply(change, before, view.state());
+      PolicySet proposed = apply(change, before, view.state()).at(store.policies()::now);
       AccessEvaluator current = rules.evaluator(call, view);
       EffectCollector collector = new EffectCollector(current, current.withPolicies(number, proposed),
           changedGroups(change, before), view.state().sequence());

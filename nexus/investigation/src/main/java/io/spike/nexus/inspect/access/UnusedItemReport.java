@@ -12,6 +12,7 @@ import io.spike.store.EventStore;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.PolicySet;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
@@ -80,7 +81,7 @@ public final class UnusedItemReport {
         : List.of(visibleTenant)) {
       String owner = store.tenants().name(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
       for (ActivePolicy policy : store.keys().isTenantLoaded(tenant)
-          ? view.policies(tenant)
+          ? PolicySet.withoutStarts(view.policies(tenant))
           : List.<ActivePolicy>of()) {
         long lastUsedTime = indexReader.lastGrantTime(tenant, policy.toString());
         if (isUnused(policy.updated(), lastUsedTime, since)) {

@@ -53,7 +53,7 @@ public final class WhoCanReport {
       AuditFilter secret = AuditFilter.SUCCESSFUL.inTenant(trail.visibleTenant(call, null)).onPath(path)
           .withOperation("secret");
       long epoch = view.position().clusterEpoch();
-      AccessEvaluator evaluator = rules.evaluator(call, view);
+      AccessEvaluator evaluator = rules.evaluator(call, view).countingOnDemand();
       List<WhoCanAnswer.Able> identities = new ArrayList<>();
       for (KnownIdentities.Identity identity : rules.identities(call, view, indexReader).all()) {
         identity.principals().stream().map(principal -> evaluator.decide(principal, requests))
@@ -71,7 +71,8 @@ public final class WhoCanReport {
       for (AccessRequest request : requests) {
         for (PolicySet set : evaluator.policySetsFor(request.path())) {
           for (ActivePolicy policy : set.all()) {
-            if (policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission())) {
+            if (set.stateOf(policy).countsAsAccess() && policy.text().permits(request.permission())
+                && policy.appliesTo(request.path(), request.permission())) {
               String limitation = limitation(permission, policy);
               pattern(set, policy, limitation, request, evaluator.boundId(request), epoch).ifPresent(patterns::add);
               // A token that is confined to the tenant can use the permission to list all secrets only there.
@@ -107,8 +108,12 @@ public final class WhoCanReport {
     return verdict.policy().map(policy -> limitation(action, policy)).orElse("");
   }
 
-  /** What follows the name of a policy that grants only a part of the action. */
+  /** What follows the name of a policy that grants only a part of the action, or not at all times. */
   private static String limitation(Permission action, ActivePolicy policy) {
+    return policy.text().period().describe() + describeParts(action, policy);
+  }
+
+  private static String describeParts(Permission action, ActivePolicy policy) {
     return action != Permission.WRITE || policy.text().permits(action)
         ? ""
         : policy.text().permissions().stream().filter(action::includes).map(Permission::wireName)

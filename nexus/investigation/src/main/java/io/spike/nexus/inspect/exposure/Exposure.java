@@ -66,8 +66,8 @@ public enum Exposure {
       case OPERATOR_RECOVER, OPERATOR_RESTORE, BOOTSTRAP_VERIFY -> ROOT_KEY;
       case HOLDERS_CHANGE -> SHARD_HOLDERS;
       case TENANT_HOLD_KEY, TENANT_SHARD -> TENANT_SHARDS;
-      // Its writes are recorded as puts.
-      case TENANT_RESTORE -> NOTHING;
+      // Their writes are recorded as puts.
+      case TENANT_RESTORE, ACCESS_START -> NOTHING;
       // They can forge evidence or hide a key, which SecretEvidence allows for.
       case SECRET_METADATA_UPDATE, ROTATION_REPORT, TENANT_DEFAULTS_UPDATE -> NOTHING;
       // They can remove records, which leaves a gap.

@@ -75,6 +75,7 @@ final class ExposurePage {
   private final KnownCallers callers;
   private final Principal viewer;
   private final AccessEvaluator access;
+  private final AccessEvaluator possibleAccess;
   private final @Nullable Integer tenant;
   private final IndexReader indexReader;
   private final ValueExposureCheck exposure;
@@ -93,6 +94,7 @@ final class ExposurePage {
     this.indexReader = indexReader;
     this.tenant = tenant;
     this.access = sources.rules.evaluator(view);
+    this.possibleAccess = access.countingOnDemand();
     this.range = AuditFilter.SUCCESSFUL.inTenant(tenant).since(AuditTrail.nanos(request.since()))
         .until(AuditTrail.nanos(request.until()));
     this.exports = new ExportedSecretFinder(store, indexReader, range.since(), range.until());
@@ -197,7 +199,7 @@ final class ExposurePage {
 
   /** A suspension or an expiry can be undone, so neither counts as a loss of access. */
   boolean mayRead(Principal caller, String path) {
-    return access.isGranted(caller, AccessRequest.read(path));
+    return possibleAccess.isGranted(caller, AccessRequest.read(path));
   }
 
   /** Empty if the caller can no longer authenticate as it did. */
@@ -254,7 +256,7 @@ final class ExposurePage {
     }
     SecretUse.Carried reusedValues = exposed.carried();
     // Key names are part of a secret's content, which auditors do not get.
-    if (reusedValues != null && !mayRead(viewer, path)) {
+    if (reusedValues != null && !access.isGranted(viewer, AccessRequest.read(path))) {
       reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
           reusedValues.assumed());
     }
@@ -277,7 +279,7 @@ final class ExposurePage {
     return new SecretUse(newest.path(), use.identity(), true, false, 0, use.count(), Clocks.instant(use.firstTime()),
         Clocks.instant(use.newestRecord().position().time()), newest.policy(),
         policyFinder.findPolicy(use.newestRecord()).map(this::position).orElse(NO_POSITION), State.CURRENT,
-        callerOf(use).filter(caller -> access.isGranted(caller.principal(), repeated)).isPresent(), null,
+        callerOf(use).filter(caller -> possibleAccess.isGranted(caller.principal(), repeated)).isPresent(), null,
         use.tokenOwner());
   }
 

@@ -19,7 +19,6 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes for explaining, linting and rewriting policies. */
@@ -81,8 +80,7 @@ public final class PolicyCheckRoutes {
         .respell(call, request.tenant(), request.policies().stream().map(PolicyRoutes::draft).toList(),
             request.fromGoSpike())
         .map(found -> new RespellPoliciesResponse(found.changed().stream()
-            .map(draft -> new PutPolicyRequest(draft.name(), draft.spiffeIdPattern(), draft.pathPattern(),
-                draft.permissions(), OptionalLong.empty(), draft.excludePatterns()))
+            .map(PolicyDraft::toRequest)
             .toList(), found.failed()));
   }
 

@@ -24,6 +24,7 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.policy.TimeLimits;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
@@ -68,7 +69,7 @@ public final class PolicyRoutes {
 
   static PolicyDraft draft(PutPolicyRequest request) {
     return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions(),
-        request.excludePatterns(), request.removeExclusions());
+        request.excludePatterns(), request.removeExclusions(), request.timeLimit(), request.permanent());
   }
 
   private static @Nullable String validationError(PolicyIdRequest request) {
@@ -131,7 +132,8 @@ public final class PolicyRoutes {
   private static PolicyDetails details(ActivePolicy policy) {
     return new PolicyDetails(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
         policy.text().permissions().stream().map(Permission::wireName).toList(), Clocks.instant(policy.created()),
-        Clocks.instant(policy.updated()), policy.version(), policy.text().excludePatterns());
+        Clocks.instant(policy.updated()), policy.version(), policy.text().excludePatterns(),
+        TimeLimits.of(policy.text().period()));
   }
 
   private Result<PolicyHistoryAnswer> history(Call call, PolicyHistoryRequest request) throws Exception {
