@@ -325,3 +325,19 @@ test("a block says so if no incident was stored", async () => {
   await page.getByText("No incident was stored").waitFor();
   await button(page, "Unblock bob@example.org").waitFor();
 });
+
+test("a leaked token is revoked alone", async () => {
+  const { page } = admin;
+  const [leaked, other] = [await logIn("eve@example.org"), await logIn("eve@example.org")];
+  const opening = { tenant: "shop", reason: "in a log", value: Buffer.from(leaked).toString("base64") };
+  let opened = JSON.parse(await call("audit/incidents?action=value", opening));
+  while (opened.next) {
+    opened = JSON.parse(await call("audit/incidents?action=value", { ...opening, after: opened.next }));
+  }
+  await visit(page, `incidents?id=${opened.id}`);
+  await button(page, "Revoke the token").click();
+  await button(page.getByRole("dialog"), "Revoke").click();
+  await page.getByText("A leaked token still works").waitFor({ state: "detached" });
+  await assert.rejects(call("secrets/json/read", { path: DB }, leaked));
+  await call("secrets/json/read", { path: DB }, other);
+});

@@ -34,6 +34,7 @@ export const api = {
   block: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=block"),
   blockId: post<"BlockIdRequest", "BlockIdResponse">("/v1/acl/blocked-ids?action=block"),
   unblock: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=unblock"),
+  revokeToken: post<"RevokeTokenRequest", "RevokeTokenResponse">("/v1/acl/tokens?action=revoke-accessor"),
   cluster: get<"ClusterAnswer">("/v1/cluster"),
   members: get<"MembersAnswer">("/v1/cluster/members"),
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),

@@ -12,6 +12,7 @@ import { MarkDialog } from "./incident-mark";
 import { ResolveDialog } from "./incident-resolve";
 import { RotateExposed } from "./incident-rotation";
 import { ChecklistSection, itemColumns } from "./incident-section";
+import { RevokeLeakedTokens } from "./incident-tokens";
 
 function nextStep({ access, replacements, reviews }: Checklist): string {
   if (access.some(isUnresolved)) return "End the access.";
@@ -114,6 +115,7 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
       <ChecklistSection title="Access to end" rows={checklist.access} {...shared}>
         <BlockLogins scan={scan} reload={reload} />
         <BlockCertificate scan={scan} reload={reload} />
+        {isAdministrator && <RevokeLeakedTokens scan={scan} reload={reload} />}
       </ChecklistSection>
       <ChecklistSection title="Credentials to replace" rows={checklist.replacements} {...shared}>
         <RotateExposed

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param resolution who resolved it, when and why; null unless it is resolved
  * @param places of a credential, where it is served now; of a secret without a recognized credential, the values to review
  * @param covered whether the response's credentials stand for this item, so that a to-do list omits it
+ * @param accessors of exposed {@code tokens}, if revoking just these resolves the item
  */
 @Json
 public record IncidentItem(String id, String kind, String name, @JsonField(absent = "UNKNOWN") State state,
@@ -38,7 +39,7 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
     @OmitEmpty @JsonField(oneOf = {
         "evidence", "confirmed", "accepted"}) String basis,
     @OmitEmpty @Nullable IncidentEvent resolution, @OmitEmpty List<CredentialPlace> places,
-    @OmitEmpty boolean covered) {
+    @OmitEmpty boolean covered, @OmitEmpty List<String> accessors) {
 
   public static final String EVIDENCE = "evidence";
   public static final String CONFIRMED = "confirmed";
@@ -48,6 +49,7 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
     commands = List.copyOf(commands);
     keys = List.copyOf(keys);
     places = List.copyOf(places);
+    accessors = List.copyOf(accessors);
   }
 
   public IncidentItem(String id, String kind, String name, State state, String detail, List<String> commands,
@@ -55,13 +57,13 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
       boolean needsForce, String actor, long count, @Nullable Instant first, @Nullable Instant last, long version,
       List<String> keys, String basis, @Nullable IncidentEvent resolution) {
     this(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last, version, keys, basis,
-        resolution, List.of(), false);
+        resolution, List.of(), false, List.of());
   }
 
   public IncidentItem with(List<CredentialPlace> newPlaces, boolean isCovered) {
     return new IncidentItem(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last,
         version,
-        keys, basis, resolution, newPlaces, isCovered);
+        keys, basis, resolution, newPlaces, isCovered, accessors);
   }
 
   public boolean isCredential() {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param groupsClaim the claim that lists the caller's groups, by name or as a JSON pointer; empty for no groups
  * @param appRole only for a role of an AppRole issuer, where the server supplies defaults
  * @param groupsFilter the groups to keep from the claim; {@code *} matches any text. Empty for all
- * @param tokenCreation whether its tokens may create further tokens at Vault's {@code auth/token/create}; empty allows it too
+ * @param tokenCreation whether its tokens may create further tokens at Vault's {@code auth/token/create}; empty denies
+ *     it from feature level 8
  */
 @Json(strict = "a role")
 public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
@@ -29,9 +30,9 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
 
   /** The role of a login that names none, unless the issuer has another default role. */
   public static final String DEFAULT = "default";
-  /** A value of {@code tokenCreation}. Unlike an empty one, it records that someone has decided. */
-  public static final String ALLOW = "allow";
   /** A value of {@code tokenCreation}. */
+  public static final String ALLOW = "allow";
+  /** A value of {@code tokenCreation}. Unlike an empty one, it records that someone has decided. */
   public static final String DENY = "deny";
 
   /** A role without groups. */
@@ -52,7 +53,7 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
     this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, appRole, List.of());
   }
 
-  /** A role whose tokens may create tokens. */
+  /** A role that does not mention token creation. */
   public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
       long ttlSeconds, long maxTtlSeconds, long id, String groupsClaim, @Nullable AppRoleSettings appRole,
       List<String> groupsFilter) {
@@ -83,7 +84,8 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
         groupsFilter, other);
   }
 
+  /** Below feature level 8, a role that does not mention token creation can create tokens too. */
   public boolean canCreateTokens() {
-    return !tokenCreation.equals(DENY);
+    return tokenCreation.equals(ALLOW);
   }
 }

@@ -6,7 +6,7 @@ package io.spike.api;
  * @param issuer the issuer's name
  * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login}, {@code
  *     several-providers}, {@code block-without-account}, {@code missing-default-role}, {@code copied-default-role}, {@code
- *     long-lived-pod-tokens}, {@code unreviewed-token-creation} or {@code blocks-lifted}
+ *     long-lived-pod-tokens} or {@code blocks-lifted}
  * @param text the cause and the remedy
  */
 @Json
@@ -32,6 +32,4 @@ public record IssuerWarning(String issuer, String rule, String text) {
   public static final String COPIED_DEFAULT_ROLE = "copied-default-role";
   /** A pod's default token logs in long after the pod is gone. */
   public static final String LONG_LIVED_POD_TOKENS = "long-lived-pod-tokens";
-  /** An imported role can create tokens, whether or not Vault allowed that. */
-  public static final String UNREVIEWED_TOKEN_CREATION = "unreviewed-token-creation";
 }

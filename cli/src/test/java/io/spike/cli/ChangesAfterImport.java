@@ -60,12 +60,12 @@ final class ChangesAfterImport {
   }
 
   /** Returns the access that SPIKE alone grants without a message. */
-  List<String> findSilentGains(Shell.Result importReport) {
+  List<String> findSilentGains() {
     tokens.addAll(logInOnBothSides());
     assertThat(tokens).hasSameSizeAs(logins.keySet());
     List<Runnable> changes = new ArrayList<>(List.of(
         () -> addMount("apple"), () -> addMount("payroll"),
-        () -> createAndRevokeTokens(importReport),
+        this::createAndRevokeTokens,
         () -> deleteRole("approle", List.of("app", "db", "other").get(random.nextInt(3))),
         () -> narrowOrDeleteRole("deploy"), () -> narrowOrDeleteRole("deploy"), () -> narrowOrDeleteRole("test")));
     Collections.shuffle(changes, random);
@@ -107,7 +107,7 @@ final class ChangesAfterImport {
     move.runInTenant("auth role delete " + method + " " + role + " --yes");
   }
 
-  private void createAndRevokeTokens(Shell.Result importReport) {
+  private void createAndRevokeTokens() {
     history.add("create tokens and revoke their parents");
     for (Tokens parent : logInOnBothSides()) {
       Optional<Tokens> child = pair(parent.role + " by token creation", createToken(parent.inVault),
@@ -116,11 +116,6 @@ final class ChangesAfterImport {
       child.ifPresent(this::compareReads);
       Stream.of(parent.inVault, parent.inSpike).forEach(token -> token.write("auth/token/revoke-self", "{}"));
       compareReads(parent);
-      boolean isSurvivalListed = Stream.of("warnings", "notCarried")
-          .flatMap(list -> VaultMove.rows(importReport, list).stream())
-          .anyMatch(row -> row.contains(parent.role) && row.contains("revoke-tokens"));
-      if (child.isPresent() && isSurvivalListed)
-        move.revokeTokens(parent.role.replace('/', ':'));
       child.ifPresent(tokens::add);
     }
   }

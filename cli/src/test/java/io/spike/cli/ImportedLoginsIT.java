@@ -104,7 +104,7 @@ class ImportedLoginsIT {
       move.appRole("entity", "secret/data/* read");
       move.withAlias("entity", "{'name':'entity','policies':['terraform']}", "approle", "entity");
 
-      Shell.Result report = move.run();
+      move.run();
 
       // Vault's API does not know the restriction, and must keep it.
       move.spike.write("auth/approle/role/reader", "{'secret_id_ttl':0}");
@@ -112,9 +112,6 @@ class ImportedLoginsIT {
         assertThat(List.of("reader", "terraform", "admin", "denied", "batch", "entity"))
             .filteredOn(role -> canCreateToken(side, role)).containsExactly("terraform", "admin", "entity");
       }
-      assertThat(warnings(report)).contains("approle/admin, approle/entity, approle/terraform", "revoke-tokens");
-      assertThat(move.spike.logInWithAppRole("terraform").orElseThrow().write("auth/token/create", "{}"))
-          .contains("revoke-tokens");
 
       move.policy("terraform", "secret/data/* read");
       assertThat(VaultMove.rows(move.run(), "notCarried"))
@@ -226,7 +223,7 @@ class ImportedLoginsIT {
       assertThat(move.spike.logIn("same", "", jwt)).isPresent();
       assertThat(move.spike.logIn("changed", "default", jwt)).isPresent();
       assertThat(held.shell().run("operator upgrade check").out()).containsOnlyOnce("issuer-copied-default-role")
-          .contains("differ in boundClaims", "role delete changed default", "issuer-unreviewed-token-creation");
+          .contains("differ in boundClaims", "role delete changed default");
     }
   }
 
@@ -248,7 +245,6 @@ class ImportedLoginsIT {
       assertThat(report.exitCode()).isEqualTo(5);
       assertThat(VaultMove.rows(report, "differences")).satisfiesExactly(
           row -> assertThat(row).startsWith("wider | pod tokens of issuer eks"),
-          row -> assertThat(row).startsWith("wider | token creation of role ci/default"),
           row -> assertThat(row).startsWith("different | default role of auth method ci/"));
 
       move.runInTenant("auth issuer update eks --expiry-claim warnafter");

@@ -163,7 +163,7 @@ class IssuerChangesIT {
     assertThat(stored.defaultRole()).isEqualTo("deploy");
     assertThat(stored.expireAtWarnAfter()).isTrue();
     assertThat(stored.allowMissingIss()).isTrue();
-    assertThat(stored.roles().getFirst().canCreateTokens()).isFalse();
+    assertThat(stored.roles().getFirst().tokenCreation()).isEqualTo(IssuerRole.DENY);
     assertThat(applyEdited("^", "").out()).contains("No changes");
     assertThat(applyEdited("expireAtWarnAfter: true", "").out()).contains("1 may widen access");
     assertThat(readWithoutFlag().expireAtWarnAfter()).isFalse();
@@ -176,7 +176,7 @@ class IssuerChangesIT {
 
     put(definition);
 
-    assertThat(readWithoutFlag().roles().getFirst().canCreateTokens()).isFalse();
+    assertThat(readWithoutFlag().roles().getFirst().tokenCreation()).isEqualTo(IssuerRole.DENY);
   }
 
   @Test
@@ -211,9 +211,7 @@ class IssuerChangesIT {
   }
 
   @Test
-  void requestByAccessorNamesRevokeTokens() {
-    assertThat(List.of("revoke-accessor", "lookup-accessor", "renew-accessor", "accessors"))
-        .map(route -> nexus.sendVault("POST", "auth/token/" + route, "{'accessor':'a'}", "").body())
-        .allMatch(body -> body.contains("spike auth revoke-tokens"));
+  void listOfAccessorsNamesRevokeTokens() {
+    assertThat(nexus.sendVault("LIST", "auth/token/accessors", "", "").body()).contains("spike auth revoke-tokens");
   }
 }

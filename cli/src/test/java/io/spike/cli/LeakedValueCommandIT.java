@@ -91,6 +91,31 @@ class LeakedValueCommandIT {
     return result;
   }
 
+  @Test
+  void leakedTokenIsRevokedAloneUnlessItIsBatch() {
+    String tenant = root.split("/", -1)[1];
+    nexus.run("auth issuer create approle --approle --tenant " + tenant,
+        "auth role put approle ci --token-creation allow --spiffe-id /tenant/" + tenant + "/ci --tenant " + tenant,
+        "access grant " + root + "approle:ci " + root + " --as reader");
+    VaultTokens tokens = new VaultTokens(nexus, tenant + "/");
+    String leaked = tokens.logIn("ci");
+    String other = tokens.logIn("ci");
+    String child = tokens.create(leaked, "{}");
+
+    String printed = search("level=debug token=" + leaked, "--reason log", 0).out();
+    assertThat(printed).doesNotContain(leaked, "revoke-tokens " + root);
+    String command = printed.replaceFirst("(?s).*spike (auth revoke-tokens --accessor \\S+).*", "$1");
+    run(command.substring(0, command.length() - 8), ExitCode.USAGE);
+    run(command, 0);
+
+    assertThat(List.of(leaked, child, other))
+        .map(token -> nexus.shellWithToken(token).run("secret get " + root + "stripe").exitCode() == 0)
+        .containsExactly(false, false, true);
+    assertThat(pilot.run("incident get 1").out()).contains("Access to end: 1 of 1 resolved");
+    assertThat(search(tokens.create(other, "{'type':'batch'}"), "--reason log", 0).out())
+        .contains("spike auth revoke-tokens " + root + "approle:ci").doesNotContain("--accessor");
+  }
+
   private void replace(int exitCode) {
     pilot.input = newKey().getBytes(UTF_8);
     run("incident replace 1 STRIPE_KEY --yes", exitCode);

@@ -94,7 +94,7 @@ class VaultAccessMatchesIT {
                       && row.contains('"' + request.split(" ", 2)[1] + '"')));
         kept += there.size() - lost.size();
       }
-      softly.assertThat(changes.findSilentGains(imported)).as("seed %d: gained after the import", seed).isEmpty();
+      softly.assertThat(changes.findSilentGains()).as("seed %d: gained after the import", seed).isEmpty();
       softly.assertAll();
       assertThat(kept).isPositive();
     }

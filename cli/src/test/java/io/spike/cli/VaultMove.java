@@ -189,11 +189,6 @@ final class VaultMove implements AutoCloseable {
     }
   }
 
-  /** @param login as {@code ISSUER:SUBJECT} */
-  void revokeTokens(String login) {
-    nexus.run("auth revoke-tokens " + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + login);
-  }
-
   void mount(String path, int version) {
     vault.write("sys/mounts/" + path, "{'type':'kv','options':{'version':'" + version + "'}}");
     await().atMost(Duration.ofMinutes(1)).until(() -> version == 1 || vault.read(path + "/config") == 200);

@@ -22,6 +22,8 @@ import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.RenewTokenResponse;
+import io.spike.api.RevokeTokenRequest;
+import io.spike.api.RevokeTokenResponse;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
 import io.spike.api.Routes;
@@ -110,6 +112,14 @@ public final class AuthEndpoints {
    */
   public static final Endpoint<RevokeTokensRequest, RevokeTokensResponse> REVOKE_TOKENS = Endpoint
       .write(Routes.TOKENS, RevokeTokensRequest.class, RevokeTokensResponse.class, "token revoke").withAction("revoke");
+
+  /**
+   * Revoke one token and the tokens created from it, by its accessor. The caller must have the token's identity, or be
+   * its tenant's pilot or a superuser.
+   */
+  public static final Endpoint<RevokeTokenRequest, RevokeTokenResponse> REVOKE_TOKEN = Endpoint
+      .write(Routes.TOKENS, RevokeTokenRequest.class, RevokeTokenResponse.class, "token change")
+      .withAction("revoke-accessor");
 
   /** Reject every credential with one exact SPIFFE ID, revoke its tokens, and open an incident about it. */
   public static final Endpoint<BlockIdRequest, BlockIdResponse> BLOCK_ID = Endpoint

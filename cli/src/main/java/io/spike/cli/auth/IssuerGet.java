@@ -92,7 +92,7 @@ final class IssuerGet extends ClusterVerb {
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
         {"Issuer:", issuer.issuer()}, {"Missing iss:", issuer.allowMissingIss() ? "allowed" : ""},
         {"Expiry claim:", issuer.expireAtWarnAfter() ? "warnafter" : ""}, {"Default role:", issuer.defaultRole()},
-        {"No token creation:", issuer.roles().stream().filter(role -> !role.canCreateTokens()).map(IssuerRole::name)
+        {"Token creation:", issuer.roles().stream().filter(IssuerRole::canCreateTokens).map(IssuerRole::name)
             .collect(Collectors.joining(", "))},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},

@@ -1,6 +1,8 @@
 package io.spike.cli.auth;
 
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.RevokeTokenRequest;
+import io.spike.api.RevokeTokenResponse;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
 import io.spike.api.access.EscapedIds;
@@ -23,6 +25,7 @@ final class RevokeTokens extends ClusterVerb {
 
   private static final String SCHEME = "spiffe:/";
   private static final String REFUSE_JWTS = "--refuse-earlier-jwts";
+  private static final String ACCESSOR = "--accessor";
 
   RevokeTokens() {
     super(/* write= */ true);
@@ -30,7 +33,7 @@ final class RevokeTokens extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Command.named("revoke-tokens", "<who>", "Revoke all tokens of a login or an SVID, without blocking it.",
+    return Command.named("revoke-tokens", "[<who>]", "Revoke all tokens of a login or an SVID, without blocking it.",
         """
             Name a login as ISSUER:SUBJECT or tenants/TENANT/ISSUER:SUBJECT; case is ignored. A SPIFFE ID selects only the
             tokens that an SVID obtained. Batch tokens and tokens created from others are included. The identity can log in again.
@@ -40,17 +43,33 @@ final class RevokeTokens extends ClusterVerb {
               spike auth revoke-tokens spiffe://example.org/workload/web
               spike auth revoke-tokens kubernetes:system:serviceaccount:shop:web --refuse-earlier-jwts""")
         .with(Flag.toggle("also refuse the login's JWTs issued so far; healthy pods then wait for their next one",
-            REFUSE_JWTS));
+            REFUSE_JWTS))
+        .with(Flag.value("ACCESSOR", "instead of <who>, revoke only this token and those created from it", ACCESSOR));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    if (parsed.has(ACCESSOR))
+      return revokeByAccessor(parsed, console);
     String who = parsed.arguments(1, 1).getFirst();
     if (!who.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
       return revokeByLogin(who, parsed.has(REFUSE_JWTS), console);
     if (parsed.has(REFUSE_JWTS))
       throw CommandException.usage(REFUSE_JWTS + " requires a login, as ISSUER:SUBJECT.");
     return revokeById(who, console);
+  }
+
+  private static Call revokeByAccessor(ParsedArguments parsed, Console console) throws CommandException {
+    if (!parsed.arguments(0, 1).isEmpty() || parsed.has(REFUSE_JWTS))
+      throw CommandException.usage(ACCESSOR + " names one token; omit <who> and " + REFUSE_JWTS + ".");
+    RevokeTokenRequest request = new RevokeTokenRequest(parsed.value(ACCESSOR, ""));
+    return client -> {
+      RevokeTokenResponse response = client.call(AuthEndpoints.REVOKE_TOKEN, request);
+      console.out().println("This token of '" + EscapedIds.toReadable(response.spiffeId()) + "' is revoked"
+          + (response.warnings().isEmpty() ? ", with all tokens created from it." : "."));
+      response.warnings().forEach(warning -> console.notice("warning: " + warning));
+      return response.warnings().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
+    };
   }
 
   private static Call revokeById(String who, Console console) throws CommandException {

@@ -46,7 +46,7 @@ final class RoleFlags {
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
             + "the server's SPIKE_NEXUS_TOKEN_TTL, 1h unless set)", TTL))
         .with(Flag.value("DURATION", "how long a token can be renewed (default: 24h; no limit if periodic)", MAX_TTL))
-        .with(Flag.value("RULE", "allow or deny that a token creates further tokens, which survive it (default: allow)",
+        .with(Flag.value("RULE", "allow or deny that a token creates child tokens, as Terraform does (default: deny)",
             TOKEN_CREATION).withChoices(IssuerRole.ALLOW, IssuerRole.DENY))
         .with(Flag.value("ID", "AppRole: the role ID (default: the current one, or a random one)", ROLE_ID))
         .with(Flag.value("DURATION", "AppRole: how long a new secret ID is valid (default: no limit)", SECRET_ID_TTL))

@@ -47,7 +47,7 @@ final class ApiForwarder {
       RotationEndpoints.ROTATION_HOLDERS,
       RotationEndpoints.LIST_ROTATIONS, RotationEndpoints.SET_ROTATION, RotationEndpoints.ROTATION_COPIES,
       RotationEndpoints.REVOCATION_IMPACT,
-      AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
+      AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS, AuthEndpoints.REVOKE_TOKEN,
       AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, AuthEndpoints.BLOCK_ID, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,

@@ -70,7 +70,8 @@ final class Team {
     superuser.require(Routes.ISSUERS,
         provider.issuer(name, "sso",
             """
-                {'name':'staff','tokenType':'service','boundClaims':{'sub':['ann']},'spiffeId':'/tenant/%1$s/people/{sub}'},
+                {'name':'staff','tokenType':'service','tokenCreation':'allow',
+                 'boundClaims':{'sub':['ann']},'spiffeId':'/tenant/%1$s/people/{sub}'},
                 {'name':'guest','spiffeId':'/tenant/%1$s/guests/{sub}'},
                 {'name':'pilot','boundClaims':{'sub':['ann','pat']},'spiffeId':'/spike/pilot/scope/tenants/%1$s/role/pilot/{sub}'}"""
                 .formatted(name)));

@@ -85,7 +85,7 @@ final class ServicePhase {
     AuditFeature auditing = new AuditFeature(node, storage.index);
     secrets = new SecretFeature(node, auditing);
     auth = new AuthFeature(node, identity);
-    UpgradeChecks upgradeChecks = new UpgradeChecks(store, reader, raft, auth.issuers());
+    UpgradeChecks upgradeChecks = new UpgradeChecks(store, reader, raft, auth.issuers(), storage.index);
     upgrades = new Upgrades(store, raft, reader, writer, upgradeChecks);
     components.addTask(upgrades.startAutomaticFinalization(startup.id()));
     clusterStatus = new ClusterStatusCollector(state, raft, keys.keepers,
@@ -122,7 +122,7 @@ final class ServicePhase {
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups.spool),
             new BackupDeletion(store, reader, backups.task)))
         .flatMap(List::stream).toList());
-    vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
+    vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.accessors(), auth.svids(), auth.logins(),
         auth.loopbackLogins(),
         auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader), CipherFeature.transit(node),
         spikeApi.topLevelPathSegments());

@@ -68,7 +68,8 @@ class JwtCutoffIT {
     try (TestCluster cluster = TestCluster.ready(directory, 1)) {
       IncidentTenant t = new IncidentTenant(cluster, "acme");
       String leaked = jwt(t, "pod", Duration.ofDays(1));
-      String id = t.leak("shared/token", TestIssuer.token(cluster.tokenClient(0, ""), t.name, "sso", "", leaked));
+      String id = t.leak("shared/token", VaultCalls.text(VaultCalls.call(cluster.tokenClient(0, ""), 200, "POST",
+          t.name + "/auth/sso/login", "{\"jwt\":\"" + leaked + "\"}"), "auth", "client_token"));
       String login = t.login("sso:pod");
 
       t.pilot.ok(REVOKE, revocation(t, false));

@@ -73,7 +73,7 @@ class JwtIssuerLoginIT {
   }
 
   private static String workloads(String tenant) {
-    return "{\"name\":\"default\",\"spiffeId\":\"/tenant/" + tenant + "/workload/{sub}\"}";
+    return "{\"name\":\"default\",\"spiffeId\":\"/tenant/" + tenant + "/workload/{sub}\",\"tokenCreation\":\"allow\"}";
   }
 
   /** Creates a tenant with the secret {@code db}, which its workloads may read and write, and returns its pilot. */
@@ -219,7 +219,8 @@ class JwtIssuerLoginIT {
   @Test
   void periodicTokenHasNoMaxTtlButChildrenDo() throws Exception {
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("", "login-periodic",
-        "{\"name\":\"agent\",\"spiffeId\":\"/login-periodic/{sub}\",\"tokenType\":\"periodic\",\"ttlSeconds\":120}")));
+        "{\"name\":\"agent\",\"spiffeId\":\"/login-periodic/{sub}\",\"tokenType\":\"periodic\",\"ttlSeconds\":120,"
+            + "\"tokenCreation\":\"allow\"}")));
     // A namespace without such an issuer falls back to the system's.
     String token = tokenHeader(call(anonymous, 200, "POST", "elsewhere/auth/login-periodic/login",
         "{\"role\":\"agent\",\"jwt\":\"" + issuer.jwt("agent") + "\"}"));

@@ -186,7 +186,7 @@ class JwtIssuerTrustIT {
 
   private void putRole(String issuer, String lifetime) throws Exception {
     expect(200, admin.post(Routes.ISSUERS,
-        signer.definition("", issuer, ANY_SUBJECT.replace("\"spiffeId\"", lifetime + ",\"spiffeId\""))));
+        signer.definition("", issuer, ANY_SUBJECT.replace("\"spiffeId\"", lifetime + ",\"tokenCreation\":\"allow\",\"spiffeId\""))));
   }
 
   private String loggedIn(String issuer) throws Exception {

@@ -57,7 +57,8 @@ class LostRoleIT {
     }
 
     String role(String role, String suffix, String boundClaims) {
-      return "{'name':'%s','spiffeId':'%s','boundClaims':{%s}}".formatted(role, AuditCaller.SCOPED + name + suffix,
+      return "{'name':'%s','spiffeId':'%s','boundClaims':{%s},'tokenCreation':'allow'}".formatted(role,
+          AuditCaller.SCOPED + name + suffix,
           boundClaims);
     }
 

@@ -38,7 +38,8 @@ final class PeopleFixture {
   /** Creates the issuer in a tenant, or for "" as a system issuer. */
   void trust(String tenant) throws Exception {
     admin.ok(Routes.ISSUERS, issuer.definition(tenant, name,
-        "{'name':'default','groupsClaim':'groups','spiffeId':'/tenant/" + name + "/people/{sub|lower|escape}'}"));
+        "{'name':'default','groupsClaim':'groups','tokenCreation':'allow',"
+            + "'spiffeId':'/tenant/" + name + "/people/{sub|lower|escape}'}"));
   }
 
   void deleteIssuer() throws Exception {

@@ -78,7 +78,7 @@ class TokenCutoffClockIT {
       return Instant.now();
     }));
 
-    assertThat(isValid(interrupted.createChild(caller, Optional.of(parent), LIFETIME).orElseThrow())).isFalse();
+    assertThat(isValid(interrupted.createChild(caller, Optional.of(parent), LIFETIME, false).orElseThrow())).isFalse();
   }
 
   private static Instant run(Callable<Instant> step) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Revoking all tokens of a SPIFFE ID or a login. */
+/** Revoking one token by its accessor, and all tokens of a SPIFFE ID or a login. */
 @ExtendWith(SharedCluster.class)
 class TokenRevocationIT {
 
@@ -52,8 +52,18 @@ class TokenRevocationIT {
       admin.put("tenants/" + name + "/db", "{'password':'p'}");
       post(pilot.client(), 204, "sys/auth/approle", "{'type':'approle'}");
       post(pilot.client(), 204, ROLE, "{'role_id':'web-id','spiffe_id':'" + id + "'}");
+      allowTokenCreation();
       pilot.ok(Routes.POLICIES, PeopleFixture.policy("web", "^spiffe://spike[.]ist/tenant/.*$", "^db$", "super"));
       secretId = text(post(pilot.client(), 200, ROLE + "/secret-id", ""), "data", "secret_id");
+    }
+
+    private void allowTokenCreation() throws Exception {
+      pilot.ok(Routes.ISSUERS, "{'issuer':{'tenant':'" + name + "','name':'approle','type':'approle','roles':[{'name':"
+          + "'web','spiffeId':'" + id + "','appRole':{'roleId':'web-id'},'tokenCreation':'allow'}]}}");
+    }
+
+    String accessorOf(String token) throws Exception {
+      return "{'accessor':'" + text(post(holder(token), 200, "auth/token/lookup-self", ""), "data", "accessor") + "'}";
     }
 
     Response post(RawHttps client, int status, String path, String body) throws Exception {
@@ -128,6 +138,66 @@ class TokenRevocationIT {
       tenant.admin.ok(REVOKE, tenant.who(method));
       tenant.put(200, tenant.logIn(method));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"svid", "approle"})
+  void revocationByAccessorEndsOnlyTokenAndDescendants(String method, TestCluster cluster) throws Exception {
+    Fixture tenant = new Fixture(cluster, "accessor-" + method);
+    String login = tenant.logIn(method);
+    String leaked = tenant.child(login, "service");
+    String sibling = tenant.child(login, "service");
+    String child = tenant.child(leaked, "service");
+    String grandchild = tenant.child(child, "batch");
+    String accessor = tenant.accessorOf(leaked);
+    tenant.put(200, grandchild);
+
+    tenant.post(tenant.pilot.client(), 204, "auth/token/revoke-accessor", accessor);
+
+    for (String each : List.of(grandchild, child, leaked)) {
+      tenant.put(403, each);
+      assertThat(tenant.isValid(each)).isFalse();
+      tenant.post(tenant.holder(each), 403, "auth/token/create", "");
+    }
+    tenant.post(tenant.admin.client(), 400, "auth/token/renew-accessor", accessor);
+    assertThat(List.of(tenant.isValid(login), tenant.isValid(sibling))).containsOnly(true);
+  }
+
+  @Test
+  void accessorNeedsOwnIdentityOrAdministrator(TestCluster cluster) throws Exception {
+    Fixture tenant = new Fixture(cluster, "accessor-callers");
+    String token = tenant.logIn("approle");
+    String accessor = tenant.accessorOf(token);
+    List<RawHttps> outsiders = List.of(tenant.holder(tenant.logIn("svid")),
+        cluster.client(cluster.leader(), AuditCaller.SCOPED + "accessor-other"),
+        cluster.client(cluster.leader(), AuditCaller.SCOPED + tenant.name + "/role/auditor"),
+        cluster.client(cluster.leader(), AuditCaller.SCOPED + tenant.name + "/folder"),
+        cluster.client(cluster.leader(), TestCluster.OUTSIDER));
+
+    for (RawHttps outsider : outsiders) {
+      for (String verb : List.of("lookup", "renew", "revoke")) {
+        call(outsider, 403, "POST", "auth/token/" + verb + "-accessor", accessor.replace('\'', '"'));
+      }
+      assertThat(outsider.post(AuthEndpoints.REVOKE_TOKEN.target(), accessor.replace('\'', '"')).status())
+          .isEqualTo(401);
+    }
+    for (RawHttps allowed : List.of(tenant.holder(tenant.logIn("approle")), tenant.pilot.client(),
+        tenant.admin.client())) {
+      for (String verb : List.of("lookup", "renew")) {
+        assertThat(tenant.post(allowed, 200, "auth/token/" + verb + "-accessor", accessor).body())
+            .doesNotContain(token);
+      }
+    }
+    assertThat(tenant.isValid(token)).isTrue();
+  }
+
+  @Test
+  void tokenCannotCreateOrphan(TestCluster cluster) throws Exception {
+    Fixture tenant = new Fixture(cluster, "no-orphans");
+    RawHttps holder = tenant.holder(tenant.logIn("svid"));
+
+    tenant.post(holder, 400, "auth/token/create-orphan", "");
+    tenant.post(holder, 400, "auth/token/create", "{'no_parent':true}");
   }
 
   @Test

@@ -146,7 +146,8 @@ class VaultClientsIT {
     assertThat(created).contains("\"orphan\":true");
     String token = created.replaceAll("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
     assertThat(driver(token).auth().lookupSelf().getCreationTTL()).isEqualTo(300);
-    call(204, "POST", "auth/token/revoke-orphan", "{\"token\":\"" + token + "\"}");
+    assertThat(call(200, "POST", "auth/token/revoke-orphan", "{\"token\":\"" + token + "\"}").body())
+        .contains("do not become orphans");
     call(403, "POST", "auth/token/lookup", "{\"token\":\"" + token + "\"}");
   }
 

@@ -100,6 +100,9 @@ public final class FeatureLevel {
   /** From this level on, a root key rotation can introduce a token key, or change the number of Keepers. */
   public static final int COMPROMISE_RECOVERY = 7;
 
+  /** From this level on, a token ends with its ancestors, and can create tokens only if its role allows that. */
+  public static final int TOKEN_ANCESTRY = 8;
+
   /** From this level on, only Go SPIKE's clients get an older version of a secret whose newest one is deleted. */
   public static final int NO_VERSION_FALLBACK = 8;
 

@@ -183,7 +183,7 @@ public final class Finding {
     return Collections.unmodifiableNavigableSet(entries);
   }
 
-  /** Of the secret IDs that the subject found in secrets. */
+  /** Of the secret IDs or tokens that the subject has found. */
   public NavigableSet<String> accessors() {
     return Collections.unmodifiableNavigableSet(accessors);
   }

@@ -199,8 +199,6 @@ final class IssuerImporter {
           .orElse(next.isAppRole() || !next.roles().isEmpty()))
         create(stored.orElse(next.with(List.of(), 0)), next, stored.isEmpty());
     }
-    settings.reportSurvivingTokens(
-        methods.values().stream().flatMap(method -> method.roles().stream()).filter(this::isImported).toList());
   }
 
   private ConvertedMethod methodOf(Issuer issuer) {

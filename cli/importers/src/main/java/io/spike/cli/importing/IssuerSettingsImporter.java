@@ -68,8 +68,8 @@ final class IssuerSettingsImporter {
       compare(stored, defaultRoleItem(stored), stored.effectiveDefaultRole(), defaultRoleOf(method),
           issuer -> issuer.toBuilder().defaultRole(method.defaultRole()).build());
     for (IssuerRole role : rolesInSource(method)) {
-      stored.findRole(role.name()).filter(old -> !old.tokenCreation().isEmpty())
-          .ifPresent(old -> compare(stored, tokenCreationItem(stored, role), old.tokenCreation(), role.tokenCreation(),
+      stored.findRole(role.name()).map(old -> old.canCreateTokens() ? IssuerRole.ALLOW : IssuerRole.DENY)
+          .ifPresent(old -> compare(stored, tokenCreationItem(stored, role), old, role.tokenCreation(),
               issuer -> IssuerParts.withRoles(issuer,
                   issuer.findRole(role.name()).map(here -> here.withTokenCreation(role.tokenCreation())).stream()
                       .toList())));
@@ -97,17 +97,6 @@ final class IssuerSettingsImporter {
       issuer.findRole(role.name()).map(IssuerRole::tokenCreation).filter(role.tokenCreation()::equals)
           .ifPresent(here -> run.provenance().add(Provenance.LOGINS, tokenCreationItem(issuer, role), here));
     }
-    List<String> wider = rolesLackingDenial(issuer, method).stream().map(IssuerRole::name).toList();
-    if (!wider.isEmpty())
-      run.report().warn("issuer " + issuer.name(), "these roles can create tokens here, but not in the source: "
-          + String.join(", ", wider) + "; deny that for each, as in 'spike auth role update " + issuer.name() + " "
-          + wider.getFirst() + run.target().tenantFlag() + " --token-creation deny'");
-  }
-
-  /** The roles that cannot create tokens in the source, and for which nobody has decided that here. */
-  private List<IssuerRole> rolesLackingDenial(Issuer issuer, ConvertedMethod method) {
-    return rolesInSource(method).stream().filter(role -> !role.canCreateTokens()
-        && issuer.findRole(role.name()).filter(here -> here.tokenCreation().isEmpty()).isPresent()).toList();
   }
 
   /** Adds the differences that an import leaves in place. The warnings of {@link #finish} name their repairs. */
@@ -119,19 +108,6 @@ final class IssuerSettingsImporter {
     if (method.issuer() != null && method.issuer().expireAtWarnAfter() && !stored.expireAtWarnAfter())
       report.add(VerifyReport.Result.WIDER, "pod tokens of issuer " + stored.name(),
           "a deleted pod's default token logs in for up to a year");
-    rolesLackingDenial(stored, method).forEach(role -> report.add(VerifyReport.Result.WIDER,
-        tokenCreationItem(stored, role), "all its logins can create tokens here, but not in Vault"));
-  }
-
-  /** A caller with an SVID has no role here that could deny it. */
-  void reportSurvivingTokens(List<VaultRole> imported) {
-    List<String> names = imported.stream().filter(role -> role.login() == null || issuers.find(role.method().name())
-        .flatMap(issuer -> issuer.findRole(role.name())).filter(IssuerRole::canCreateTokens).isPresent())
-        .map(VaultRole::fullName).toList();
-    if (!names.isEmpty())
-      run.report().warn("created tokens",
-          "unlike in Vault, they survive the revocation of their parent; end a leaked token"
-              + " with 'spike auth revoke-tokens'. These roles can create tokens: " + String.join(", ", names));
   }
 
   private static String defaultRoleItem(Issuer issuer) {

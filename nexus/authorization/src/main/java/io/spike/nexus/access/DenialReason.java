@@ -18,6 +18,8 @@ public enum DenialReason {
   TOKEN_EXPIRED(Kind.TOKEN, "the token has expired"),
 
   TOKEN_REVOKED(Kind.TOKEN, "the token was revoked"),
+  /** A token from which it was created has ended. */
+  TOKEN_ANCESTOR_ENDED(Kind.TOKEN, "the token's parent was revoked or has expired"),
 
   TOKEN_REVOKED_WITH_IDENTITY(Kind.TOKEN, "the token was revoked with all tokens of its identity"),
 

@@ -215,7 +215,7 @@ public enum Operation {
   SECRET_ID_LIST("secret-id list", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET),
   /** Revoke a secret ID. */
   SECRET_ID_REVOKE("secret-id revoke", policy(Permission.WRITE), PILOT, ONE_SECRET),
-  /** Renew or revoke a token that the caller holds. */
+  /** Renew or revoke one token, which the caller holds or names by its accessor. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Revoke all tokens of a SPIFFE ID or a login. */
   TOKEN_REVOKE("token revoke", role(Role.SUPERUSER), PILOT),

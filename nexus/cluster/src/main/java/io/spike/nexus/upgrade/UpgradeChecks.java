@@ -15,6 +15,7 @@ import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.index.AuditIndex;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.tenant.Tenant;
@@ -34,12 +35,14 @@ public final class UpgradeChecks {
   private final LogReader reader;
   private final RaftNode raft;
   private final Issuers issuers;
+  private final AuditIndex index;
 
-  public UpgradeChecks(EventStore store, LogReader reader, RaftNode raft, Issuers issuers) {
+  public UpgradeChecks(EventStore store, LogReader reader, RaftNode raft, Issuers issuers, AuditIndex index) {
     this.store = store;
     this.reader = reader;
     this.raft = raft;
     this.issuers = issuers;
+    this.index = index;
   }
 
   /** @param firstTenant the number of the page's first tenant; the page of the system tenant also covers the nodes */
@@ -48,11 +51,12 @@ public final class UpgradeChecks {
     return reader.read(call, view -> {
       List<UpgradeFinding> findings = new ArrayList<>();
       peers.forEach(peer -> checkNode(peer).ifPresent(findings::add));
+      TokenCreationCheck creation = new TokenCreationCheck(store, index, issuers, findings::add);
       int tenant = firstTenant;
       int last = view.state().largestTenant();
       for (int policies = 0; tenant <= last && tenant - firstTenant < PAGE_TENANTS
           && policies < PAGE_POLICIES; tenant++) {
-        policies += checkTenant(view.state(), tenant, findings);
+        policies += checkTenant(view.state(), tenant, creation, findings);
       }
       return new UpgradeCheckResponse(findings, tenant <= last ? tenant : 0, FeatureLevel.NEWEST);
     });
@@ -62,7 +66,7 @@ public final class UpgradeChecks {
   int countUnsafeSettings() {
     List<UpgradeFinding> findings = new ArrayList<>();
     LogState view = store.state();
-    checkSettings(view, 0, "", findings);
+    checkSettings(view, 0, "", new TokenCreationCheck(store, index, issuers, findings::add), findings);
     new DeletedNewestVersions(store, view, 0, "", findings::add).check();
     requireUnsealed();
     return (int) findings.stream().filter(UpgradeFinding::holds).count();
@@ -104,14 +108,14 @@ public final class UpgradeChecks {
   }
 
   /** Returns its work, counted in policies. */
-  private int checkTenant(LogState view, int tenant, List<UpgradeFinding> findings) {
+  private int checkTenant(LogState view, int tenant, TokenCreationCheck creation, List<UpgradeFinding> findings) {
     Tenant record = view.tenants().get(tenant);
     if (record == null || record.state() == Tenant.State.ERASED) {
       return 0;
     }
     String name = store.tenants().name(tenant).orElse("");
     checkWidenedAccess(view, tenant, findings);
-    int policies = store.keys().isTenantLoaded(tenant) ? checkSettings(view, tenant, name, findings) : 0;
+    int policies = store.keys().isTenantLoaded(tenant) ? checkSettings(view, tenant, name, creation, findings) : 0;
     // Again, because a tenant that was sealed meanwhile appeared to have no policies.
     if (!store.keys().isTenantLoaded(tenant)) {
       findings.add(UpgradeFinding.withoutHold(UpgradeFinding.NOT_CHECKED, name, "",
@@ -126,7 +130,8 @@ public final class UpgradeChecks {
   }
 
   /** Checks a tenant's policies and issuers, and returns the number of policies. */
-  private int checkSettings(LogState view, int tenant, String name, List<UpgradeFinding> findings) {
+  private int checkSettings(LogState view, int tenant, String name, TokenCreationCheck creation,
+      List<UpgradeFinding> findings) {
     Collection<ActivePolicy> policies = store.policies().activePolicies(tenant).all();
     new ImportedPolicyChecks(store, name, findings::add).check(policies);
     new PolicyPatternChecks(name, findings::add).check(policies);
@@ -136,6 +141,7 @@ public final class UpgradeChecks {
     }
     for (Issuer issuer : issuers.definitions(tenant)) {
       rules.checkIssuer(issuer, issuers.warnings(issuer));
+      creation.check(issuer);
       rules.checkBlocks(issuer, issuers.sourcesOfPendingBlocks(issuer));
     }
     return policies.size();

@@ -27,7 +27,7 @@ final class ExtendedSettings {
   /** A role that was renamed or copied is recognized by its SPIFFE ID, or by the ID that the client has read. */
   private static IssuerRole keepStored(IssuerRole sent, Issuer old) {
     return old.findRole(sent.name())
-        .or(() -> old.roles().stream().filter(role -> !role.canCreateTokens())
+        .or(() -> old.roles().stream().filter(role -> role.tokenCreation().equals(IssuerRole.DENY))
             .filter(role -> role.spiffeId().equals(sent.spiffeId()) || role.id() == sent.id()).findFirst())
         .map(stored -> sent.withTokenCreation(stored.tokenCreation())).orElse(sent);
   }

@@ -30,7 +30,7 @@ record ImportWarnings(Issuer issuer) {
       "tokenCreation", IssuerRole::canCreateTokens);
 
   List<IssuerWarning> find() {
-    return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens(), findUnreviewedTokenCreation())
+    return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens())
         .flatMap(Optional::stream).toList();
   }
 
@@ -107,16 +107,6 @@ record ImportWarnings(Issuer issuer) {
     return role.spiffeId().contains(KUBERNETES_CLAIMS) || Stream.of(issuer.boundClaims(), role.boundClaims())
         .flatMap(claims -> claims.entrySet().stream()).anyMatch(claim -> claim.getKey().startsWith(KUBERNETES_CLAIMS)
             || claim.getValue().stream().anyMatch(value -> value.startsWith("system:serviceaccount:")));
-  }
-
-  private Optional<IssuerWarning> findUnreviewedTokenCreation() {
-    List<String> roles = issuer.roles().stream().filter(role -> role.tokenCreation().isEmpty() && isImported(role))
-        .map(IssuerRole::name).toList();
-    return roles.stream().findFirst()
-        .map(first -> new IssuerWarning(issuer.name(), IssuerWarning.UNREVIEWED_TOKEN_CREATION,
-            "these imported roles can create tokens that survive their parent, even if Vault did not allow that: "
-                + String.join(", ", roles) + "; choose deny or allow for each, as in "
-                + command("role update", " " + first, " --token-creation deny")));
   }
 
   private String command(String verb, String argument, String flags) {

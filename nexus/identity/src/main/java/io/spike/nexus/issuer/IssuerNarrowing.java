@@ -90,7 +90,10 @@ final class IssuerNarrowing {
     }
     compareLimit("TTL", old.ttlSeconds(), next.ttlSeconds(), IssuerNarrowing::formatSeconds);
     compareLimit("maximum TTL", old.maxTtlSeconds(), next.maxTtlSeconds(), IssuerNarrowing::formatSeconds);
-    addRemovalIf(!old.canCreateTokens() && next.canCreateTokens(), "denial of token creation");
+    // A role that does not mention it lies between the two values, because its meaning depends on the feature level.
+    addRemovalIf(old.tokenCreation().equals(IssuerRole.DENY) && !next.tokenCreation().equals(IssuerRole.DENY),
+        "denial of token creation");
+    addWideningIf(old.tokenCreation().isEmpty() && next.canCreateTokens(), "token creation");
     compareAppRole(old.appRoleOrDefaults(), next.appRoleOrDefaults());
   }
 

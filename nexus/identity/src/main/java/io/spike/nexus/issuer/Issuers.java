@@ -9,6 +9,7 @@ import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import io.spike.api.LoginBlock;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
@@ -306,6 +307,15 @@ public final class Issuers {
   public List<IssuerWarning> warningsAboutWrite(Result<Issuer> written) {
     long version = written.value().version();
     return version == written.position().sequence() ? liftedBlocks.warnings(written.value(), version - 1) : List.of();
+  }
+
+  /** Whether a stored role can give a login this ID; false while its tenant is sealed. */
+  public boolean canYield(Issuer issuer, IssuerRole role, SpiffeId id) {
+    try {
+      return registry.find(issuer.tenant(), issuer.name()).filter(trusted -> trusted.canYield(role, id)).isPresent();
+    } catch (TenantClosedException _) {
+      return false;
+    }
   }
 
   /** The issuers whose blocks the upgrade will extend to this one. The caller authorizes the read. */

@@ -172,6 +172,11 @@ public final class TrustedIssuer {
     return enabledRoles.stream().anyMatch(role -> role.canYield(id));
   }
 
+  /** The same for one role. */
+  boolean canYield(IssuerRole role, SpiffeId id) {
+    return enabledRoles.stream().anyMatch(each -> each.binding.role().id() == role.id() && each.canYield(id));
+  }
+
   /**
    * The roles through which someone who is not blocked could get this ID.
    *

@@ -7,13 +7,18 @@ import java.util.concurrent.TimeUnit;
  * The limits that a login role, as it is defined now, puts on the tokens that it issued earlier. Methods take and
  * return nanoseconds.
  */
-record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds, boolean canCreateTokens) {
+record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds, String tokenCreation) {
 
   /** For a token that is not from an issuer. */
-  static final RoleLimits NONE = new RoleLimits("", 0, 0, true);
+  static final RoleLimits NONE = new RoleLimits("", 0, 0, IssuerRole.ALLOW);
 
   static RoleLimits of(IssuerRole role) {
-    return new RoleLimits(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.canCreateTokens());
+    return new RoleLimits(role.tokenType(), role.ttlSeconds(), role.maxTtlSeconds(), role.tokenCreation());
+  }
+
+  /** @param byDefault the result for a role that does not mention token creation */
+  boolean canCreateTokens(boolean byDefault) {
+    return tokenCreation.isEmpty() ? byDefault : tokenCreation.equals(IssuerRole.ALLOW);
   }
 
   /** Limits a requested TTL, where 0 requests the default. */

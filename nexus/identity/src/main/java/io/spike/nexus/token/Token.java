@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param cutoffs those that were current when it or its first ancestor was issued
  */
 public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable,
-    Type type,
-    Credential.@Nullable Login login, Cutoffs cutoffs) {
+    Type type, Credential.@Nullable Login login, Cutoffs cutoffs, Ancestry ancestry) {
 
   /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
   public static final long UNLIMITED = Long.MAX_VALUE;
@@ -34,6 +33,7 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
   /** Likewise if there is a cutoff. None exists before all nodes can read it. */
   private static final int CUTOFF_FLAG = 0x20;
   private static final int ROLE_CUTOFF_FLAG = 0x40;
+  private static final int ANCESTRY_FLAG = 0x80;
   private static final int NONCE_BYTES = 8;
 
   /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
@@ -67,30 +67,43 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
 
   /** A token that has not been renewed. */
   Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type,
-      Credential.@Nullable Login login, Cutoffs cutoffs) {
-    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login, cutoffs);
+      Credential.@Nullable Login login, Cutoffs cutoffs, Ancestry ancestry) {
+    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login, cutoffs, ancestry);
+  }
+
+  /** Whether it has no parent with which it would end. */
+  public boolean isOrphan() {
+    return ancestry.ancestors().isEmpty();
+  }
+
+  /** Whether revoking just this token is possible, and also ends every token that was created from it. */
+  public boolean isRevocableWithChildren() {
+    return type != Type.BATCH && ancestry.isTracked();
   }
 
   Token withExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login, cutoffs);
+    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login, cutoffs, ancestry);
   }
 
   Token withMaxExpiresAt(long time) {
-    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login, cutoffs);
+    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login, cutoffs, ancestry);
   }
 
   byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
+    ByteBuffer out = ByteBuffer.allocate(TokenSigner.MAX_LENGTH);
     boolean hasCutoff = !cutoffs.identity.equals(TokenCutoff.NONE);
     boolean hasRoleCutoff = !cutoffs.role.equals(TokenCutoff.NONE);
     out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG) | (hasCutoff ? CUTOFF_FLAG : 0)
-        | (hasRoleCutoff ? ROLE_CUTOFF_FLAG : 0))).putLong(issuedAt).putLong(expiresAt).putLong(maxExpiresAt)
-        .put(Crypto.random(NONCE_BYTES));
+        | (hasRoleCutoff ? ROLE_CUTOFF_FLAG : 0) | (ancestry.isTracked() ? ANCESTRY_FLAG : 0)));
+    out.putLong(issuedAt).putLong(expiresAt).putLong(maxExpiresAt).put(Crypto.random(NONCE_BYTES));
     if (hasCutoff) {
       out.putLong(cutoffs.identity.time());
     }
     if (hasRoleCutoff) {
       out.putLong(cutoffs.role.time());
+    }
+    if (ancestry.isTracked()) {
+      ancestry.write(out);
     }
     writeText(out, tenant);
     if (login != null) {
@@ -120,20 +133,21 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
   static Token decode(byte[] claims) {
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
-      byte format = in.get();
-      Type type = Type.of(format & ~(LOGIN_FLAG | CUTOFF_FLAG | ROLE_CUTOFF_FLAG));
+      int format = Byte.toUnsignedInt(in.get());
+      Type type = Type.of(format & ~(LOGIN_FLAG | CUTOFF_FLAG | ROLE_CUTOFF_FLAG | ANCESTRY_FLAG));
       long issuedAt = in.getLong();
       long expiresAt = in.getLong();
       long maxExpiresAt = in.getLong();
       in.position(in.position() + NONCE_BYTES);
       Cutoffs cutoffs = new Cutoffs((format & CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong()),
           (format & ROLE_CUTOFF_FLAG) == 0 ? TokenCutoff.NONE : new TokenCutoff(in.getLong()));
+      Ancestry ancestry = (format & ANCESTRY_FLAG) == 0 ? Ancestry.UNTRACKED : Ancestry.read(in);
       String tenant = readText(in);
       Credential.Login login = (format & LOGIN_FLAG) == 0
           ? null
           : new Credential.Login(readText(in), in.getLong(), readText(in));
       return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type,
-          login, cutoffs);
+          login, cutoffs, ancestry);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

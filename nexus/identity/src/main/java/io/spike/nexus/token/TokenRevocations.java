@@ -71,7 +71,7 @@ public final class TokenRevocations {
   }
 
   /** Empty for an ID with a built-in role, even if its trust root looks like a tenant's. */
-  private String tenantOf(SpiffeId id) {
+  String tenantOf(SpiffeId id) {
     Principal holder = Principal.of(trustRoots, id);
     return holder.roles().isEmpty() && TenantPath.NAME.matcher(holder.tenant()).matches() ? holder.tenant() : "";
   }

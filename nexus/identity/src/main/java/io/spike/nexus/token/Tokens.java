@@ -18,9 +18,10 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
+import io.spike.nexus.token.TokenSigner.Form;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
-import io.spike.store.TokenKeyAccess;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
@@ -30,15 +31,15 @@ import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.TokenCutoff;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Revision;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +53,12 @@ public final class Tokens {
   /** The maximum TTL, including renewals. */
   public static final Duration MAX_TTL = Duration.ofHours(24);
 
-  private static final String PREFIX = "s.";
   private static final String EXPIRED_REASON = DenialReason.TOKEN_EXPIRED.code();
   private static final Duration SVID_LOGIN_WAIT = Duration.ofSeconds(1);
-  private static final int MAC_BYTES = 16;
   private static final int SYSTEM = 0;
-  static final int MAX_LENGTH = 4096;
 
   private final EventStore store;
+  private final TokenSigner signer;
   private final LogReader reader;
   private final RecordUpdater updater;
   private final IssuerRegistry issuers;
@@ -71,6 +70,7 @@ public final class Tokens {
   public Tokens(EventStore store, LogReader reader, LogWriter writer, IssuerRegistry issuers, InstantSource clock,
       Duration defaultTtl) {
     this.store = store;
+    this.signer = new TokenSigner(store);
     this.reader = reader;
     this.updater = new RecordUpdater(store, writer);
     this.issuers = issuers;
@@ -81,11 +81,15 @@ public final class Tokens {
 
   /** Whether the text has the format of a token. */
   public static boolean isToken(String text) {
-    return text.startsWith(PREFIX);
+    return Form.TOKEN.matches(text);
   }
 
-  /** A token and its claims; the text is a secret. */
-  public record IssuedToken(String text, Token token) {
+  /**
+   * A token and its claims; the text is a secret.
+   *
+   * @param accessor empty for a batch token
+   */
+  public record IssuedToken(String text, String accessor, Token token) {
 
     /** Omits the text. */
     @Override
@@ -162,6 +166,11 @@ public final class Tokens {
    * @param maxExpiresAt a further limit for renewals, in nanoseconds since 1970
    */
   public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt, Token.Cutoffs cutoffs) {
+    return issue(caller, requested, maxExpiresAt, cutoffs, tracksAncestry() ? Ancestry.NONE : Ancestry.UNTRACKED);
+  }
+
+  private IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt, Token.Cutoffs cutoffs,
+      Ancestry ancestry) {
     long now = Clocks.nanos(clock);
     boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
         && (caller.method() == Credential.Method.ISSUER_JWT || caller.method() == Credential.Method.SECRET_ID);
@@ -170,40 +179,57 @@ public final class Tokens {
     long expiresAt = Math.min(now + grantedTtl(requested.ttl()), end);
     Token token = new Token(caller.id(), caller.tenant(), now, expiresAt,
         requested.type() == Token.Type.BATCH ? expiresAt : end,
-        requested.type(), caller.login(), cutoffs);
-    byte[] claims = new SignedClaims(store.compromisedKeys().tokenKeyVersion(), token.encode()).encode();
-    byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
-    System.arraycopy(TokenKeyAccess.of(store).tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
-    return new IssuedToken(text(claimsWithMac), token);
+        requested.type(), caller.login(), cutoffs, ancestry);
+    String text = signer.sign(token);
+    return new IssuedToken(text, accessorOf(text, token), token);
+  }
+
+  /** Whether all nodes can read a token that names its ancestors. */
+  private boolean tracksAncestry() {
+    return store.state().requireCluster().featureLevel() >= FeatureLevel.TOKEN_ANCESTRY;
   }
 
   /**
    * Issues another token to {@code caller}, within the limits of its own token and of that token's role.
    *
    * @param parent the caller's token, if it sent one
+   * @param isOrphanRequested whether the caller requests a token that outlasts its own
    * @return empty if {@code parent} is no longer valid
-   * @throws CreationDeniedException if the role of {@code parent} denies token creation
+   * @throws CreationDeniedException if the role of {@code parent} does not allow token creation
    */
-  public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested)
-      throws Exception {
+  public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested,
+      boolean isOrphanRequested) throws Exception {
     if (parent.isEmpty()) {
       return Optional.of(issueToSvid(caller, requested));
     }
-    Optional<ValidToken> valid = findValid(parent.get());
-    if (valid.isEmpty()) {
+    ValidToken valid = findValid(parent.get()).orElse(null);
+    if (valid == null) {
       return Optional.empty();
     }
-    if (!valid.get().limits.canCreateTokens()) {
+    issuers.requireNewTokenAllowed(caller);
+    boolean isTracked = tracksAncestry();
+    if (!valid.limits.canCreateTokens(/* byDefault= */ !isTracked)) {
       throw new CreationDeniedException();
     }
-    issuers.requireNewTokenAllowed(caller);
+    Ancestry ancestry = isTracked ? ancestryOfChild(parent.get(), valid, isOrphanRequested) : Ancestry.UNTRACKED;
     // The parent's cutoffs, so that a revocation since the check above ends the child too.
     return Optional
-        .of(issue(caller,
-            new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
-            requireTimeLeft(valid.get().token), valid.get().token.cutoffs()))
+        .of(issue(caller, new Lifetime(requested.type(), valid.limits.capTtl(requested.ttl()), requested.maxTtl()),
+            requireTimeLeft(valid.token), valid.token.cutoffs(), ancestry))
         // Otherwise a forged parent could obtain a child under the key that has just replaced its own.
-        .filter(_ -> hasCurrentKey(keyVersion(parent.get())));
+        .filter(_ -> signer.isCurrentKey(Form.TOKEN.keyVersion(parent.get())));
+  }
+
+  private static Ancestry ancestryOfChild(String text, ValidToken parent, boolean isOrphanRequested) throws Failure {
+    if (isOrphanRequested) {
+      throw Failure.badRequest("a token cannot create an orphan, which would survive its revocation; create a child"
+          + " instead, log in again, or send the request with an SVID and no token");
+    }
+    if (parent.token.ancestry().ancestors().size() >= Ancestry.MAX_DEPTH) {
+      throw Failure.badRequest("a token can have at most " + Ancestry.MAX_DEPTH
+          + " ancestors; create it with a token that is nearer to the login");
+    }
+    return parent.token.ancestry().with(new Ancestry.Ancestor(hash(text), parent.issued.expiresAt()));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
@@ -219,31 +245,84 @@ public final class Tokens {
     return requested <= 0 ? defaultTtl.toNanos() : Math.min(requested, defaultTtl.toNanos());
   }
 
-  private static String text(byte[] claimsWithMac) {
-    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(claimsWithMac);
-  }
-
   /** The claims of a currently valid token; otherwise empty. Reflects every revocation acknowledged by any node. */
   public Optional<Token> find(String text) throws Exception {
     return findValid(text).map(ValidToken::token);
   }
 
-  /** A valid token with its current expiry, and the limit for renewals that its role allows now. */
-  private record ValidToken(Token token, RoleLimits limits) {}
+  /**
+   * A valid token.
+   *
+   * @param issued its claims
+   * @param token the same with its current expiry, and the limit for renewals that its role allows now
+   */
+  private record ValidToken(Token issued, Token token, RoleLimits limits) {}
 
   private Optional<ValidToken> findValid(String text) throws Exception {
     catchUpWithKeyOf(text);
-    Optional<Token> token = parse(text);
-    if (token.isEmpty()) {
+    Token issued = parse(text).orElse(null);
+    if (issued == null) {
       return Optional.empty();
     }
     catchUp();
-    Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
-    Optional<RoleLimits> limits = hasPassed(current.expiresAt()) ? Optional.empty() : limits(current);
-    return limits.isEmpty() || !hasCurrentKey(keyVersion(text))
-        || CutoffCheck.of(current, store, issuers).invalidReason().isPresent()
-            ? Optional.empty()
-            : Optional.of(new ValidToken(current.withMaxExpiresAt(limits.get().maxExpiry(current)), limits.get()));
+    TokenValidity validity = new TokenValidity(issued, text);
+    Token current = issued.withExpiresAt(validity.expiresAt());
+    return validity.invalidReason().isPresent()
+        ? Optional.empty()
+        : limits(current).map(limits -> new ValidToken(issued, current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
+  }
+
+  /** Describes a token that {@link #find} or {@link #renew} has returned for this text. */
+  public TokenDetails describe(String text, Token token) throws TenantClosedException {
+    Credential.Login login = token.login();
+    Map<String, String> metadata = login == null || !token.isOrphan()
+        ? Map.of()
+        : issuers.find(token.tenant(), login.issuer()).flatMap(issuer -> issuer.role(login.role(), token.id())
+            .map(role -> Map.of(issuer.definition().isAppRole() ? "role_name" : "role", role.name()))).orElse(Map.of());
+    return new TokenDetails(token, accessorOf(text, token), creationTtl(text), changedAt(record(hash(text))), metadata);
+  }
+
+  /** The accessor of a token that this cluster issued, valid or not; empty for a batch token or any other text. */
+  public String accessorOf(String text) {
+    return parse(text).map(token -> accessorOf(text, token)).orElse("");
+  }
+
+  private String accessorOf(String text, Token token) {
+    return token.type() == Token.Type.BATCH ? "" : signer.accessorOf(text).orElse("");
+  }
+
+  /** The token that has this accessor, valid or not. */
+  Optional<String> tokenOf(String accessor) throws Exception {
+    if (Form.ACCESSOR.keyVersion(accessor) > store.compromisedKeys().tokenKeyVersion()) {
+      catchUp();
+    }
+    return signer.tokenOf(accessor);
+  }
+
+  /**
+   * A time by which the token with this accessor had ended, in this node's state; empty while it is valid. It is the
+   * current time if the log does not show an earlier one.
+   */
+  public OptionalLong endedBy(String accessor) throws TenantClosedException {
+    String text = signer.tokenOf(accessor).orElse("");
+    Token token = parse(text).orElse(null);
+    if (token == null) {
+      return OptionalLong.of(Clocks.nanos(clock));
+    }
+    if (new TokenValidity(token, text).invalidReason().isEmpty()) {
+      return OptionalLong.empty();
+    }
+    StoredRecord<TokenExpiry> stored = record(hash(text));
+    // Without a record, the token may have had renewals that compaction has removed.
+    long end = stored.value()
+        .map(expiry -> expiry.expiresAt() == 0 ? changedAt(stored).orElse(Token.UNLIMITED) : expiry.expiresAt())
+        .orElse(token.maxExpiresAt());
+    return OptionalLong.of(Math.min(end, Clocks.nanos(clock)));
+  }
+
+  private OptionalLong changedAt(StoredRecord<TokenExpiry> stored) {
+    return stored.value().flatMap(_ -> store.log().entry(stored.sequence()))
+        .map(entry -> OptionalLong.of(entry.header().leaderTime())).orElse(OptionalLong.empty());
   }
 
   /** Empty if the token's role no longer exists, or its login was blocked. */
@@ -263,24 +342,9 @@ public final class Tokens {
 
   /** Catches up if another node may have issued the token under a key that this node does not have yet. */
   public void catchUpWithKeyOf(String text) throws Exception {
-    if (keyVersion(text) > store.compromisedKeys().tokenKeyVersion()) {
+    if (Form.TOKEN.keyVersion(text) > store.compromisedKeys().tokenKeyVersion()) {
       catchUp();
     }
-  }
-
-  /** The version of the token key that the text names, which is not verified. */
-  private static int keyVersion(String text) {
-    try {
-      return isToken(text) && text.length() <= MAX_LENGTH
-          ? SignedClaims.decode(Base64.getUrlDecoder().decode(text.substring(PREFIX.length()))).keyVersion()
-          : 0;
-    } catch (IllegalArgumentException _) {
-      return 0;
-    }
-  }
-
-  private boolean hasCurrentKey(int version) {
-    return version == store.compromisedKeys().tokenKeyVersion();
   }
 
   /** The credential of a token that this cluster issued, valid or not. */
@@ -298,7 +362,12 @@ public final class Tokens {
     private volatile @Nullable Lookup cachedLookup;
     private volatile @Nullable CutoffLookup cachedCutoff;
 
-    private record Lookup(LogState state, long sequence, Optional<Long> expiresAt) {}
+    /**
+     * @param records the token's own, and those of its ancestors
+     * @param ancestorsExpireAt the earliest expiry among its ancestors
+     */
+    private record Lookup(LogState state, List<StoredRecord<TokenExpiry>> records, long expiresAt,
+        long ancestorsExpireAt) {}
 
     /** Separate, because it fails in a sealed tenant, where an expired token is still reported as such. */
     private record CutoffLookup(LogState state, CutoffCheck check) {}
@@ -306,23 +375,37 @@ public final class Tokens {
     TokenValidity(Token token, String text) {
       this.token = token;
       this.hash = hash(text);
-      this.keyVersion = keyVersion(text);
+      this.keyVersion = Form.TOKEN.keyVersion(text);
+    }
+
+    /** 0 if it was revoked. */
+    long expiresAt() {
+      return lookUp().expiresAt;
     }
 
     @Override
     public Optional<String> invalidReason() throws TenantClosedException {
-      if (!hasCurrentKey(keyVersion)) {
+      if (!signer.isCurrentKey(keyVersion)) {
         return Optional.of("all tokens were revoked after a compromise");
       }
-      Optional<String> reason = Tokens.this.invalidReason(token, lookUp().expiresAt);
+      Lookup lookup = lookUp();
+      if (hasPassed(lookup.expiresAt)) {
+        return Optional.of(lookup.expiresAt == 0 ? DenialReason.TOKEN_REVOKED.code() : EXPIRED_REASON);
+      }
+      // An ancestor's revocation is kept until that token has expired, which ends its children too.
+      if (hasPassed(lookup.ancestorsExpireAt)) {
+        return Optional.of(DenialReason.TOKEN_ANCESTOR_ENDED.code());
+      }
+      Optional<String> reason = invalidLoginReason(token);
       return reason.isPresent() ? reason : checkCutoffs().invalidReason();
     }
 
     @Override
     public List<Revision> revisions() throws TenantClosedException {
-      Revision own = store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash),
-          lookUp().sequence);
-      return Stream.concat(Stream.of(own), checkCutoffs().revisions(store).stream()).toList();
+      return Stream.concat(
+          lookUp().records.stream().map(each -> store.requestProposals().revision(SYSTEM, Subject.NOTE,
+              RecordKind.TOKEN.name(each.key()), each.sequence())),
+          checkCutoffs().revisions(store).stream()).toList();
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
@@ -341,20 +424,24 @@ public final class Tokens {
       LogState state = store.state();
       Lookup lookup = cachedLookup;
       if (lookup == null || lookup.state != state) {
-        StoredRecord<TokenExpiry> stored = store.metadata().read(SYSTEM, RecordKind.TOKEN, hash);
-        lookup = new Lookup(state, stored.sequence(), stored.value().map(TokenExpiry::expiresAt));
+        List<StoredRecord<TokenExpiry>> records = new ArrayList<>(List.of(record(hash)));
+        long ancestorsExpireAt = Token.UNLIMITED;
+        for (Ancestry.Ancestor ancestor : token.ancestry().ancestors()) {
+          records.add(record(ancestor.hash()));
+          ancestorsExpireAt = Math.min(ancestorsExpireAt, expiry(records.getLast(), ancestor.expiresAt()));
+        }
+        lookup = new Lookup(state, records, expiry(records.getFirst(), token.expiresAt()), ancestorsExpireAt);
         cachedLookup = lookup;
       }
       return lookup;
     }
   }
 
-  /** @param stored the expiry that a renewal or revocation has set */
-  private Optional<String> invalidReason(Token token, Optional<Long> stored) throws TenantClosedException {
-    long expiresAt = stored.orElse(token.expiresAt());
-    if (hasPassed(expiresAt)) {
-      return Optional.of(expiresAt == 0 ? DenialReason.TOKEN_REVOKED.code() : EXPIRED_REASON);
-    }
+  private static long expiry(StoredRecord<TokenExpiry> stored, long asIssued) {
+    return stored.value().map(TokenExpiry::expiresAt).orElse(asIssued);
+  }
+
+  private Optional<String> invalidLoginReason(Token token) throws TenantClosedException {
     Credential.Login login = token.login();
     if (login == null || limits(token).isPresent()) {
       return Optional.empty();
@@ -382,26 +469,7 @@ public final class Tokens {
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
   public Optional<Token> parse(String text) {
-    if (!isToken(text) || text.length() > MAX_LENGTH) {
-      return Optional.empty();
-    }
-    try {
-      byte[] claimsWithMac = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()).getBytes(US_ASCII));
-      // Revocations are keyed by the text, so other padding or trailing bits would bypass them.
-      if (claimsWithMac.length <= MAC_BYTES || !text(claimsWithMac).equals(text)) {
-        return Optional.empty();
-      }
-      byte[] claims = Arrays.copyOf(claimsWithMac, claimsWithMac.length - MAC_BYTES);
-      byte[] mac = Arrays.copyOfRange(claimsWithMac, claims.length, claimsWithMac.length);
-      SignedClaims signed = SignedClaims.decode(claims);
-      // The version is checked first, so that the old key cannot authenticate a token that names the next one.
-      return hasCurrentKey(signed.keyVersion())
-          && MessageDigest.isEqual(mac, Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(claims), MAC_BYTES))
-              ? Optional.of(Token.decode(signed.claims()))
-              : Optional.empty();
-    } catch (IllegalArgumentException _) {
-      return Optional.empty();
-    }
+    return signer.parse(text);
   }
 
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
@@ -413,12 +481,12 @@ public final class Tokens {
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */
-  public long creationTtl(String text) {
+  private long creationTtl(String text) {
     return parse(text).map(token -> token.expiresAt() - token.issuedAt()).orElse(0L);
   }
 
-  private Optional<Long> storedExpiry(String hash) {
-    return store.metadata().read(SYSTEM, RecordKind.TOKEN, hash).value().map(TokenExpiry::expiresAt);
+  private StoredRecord<TokenExpiry> record(String hash) {
+    return store.metadata().read(SYSTEM, RecordKind.TOKEN, hash);
   }
 
   private static String hash(String text) {
@@ -448,7 +516,7 @@ public final class Tokens {
     return writeExpiry(call, text, expiresAt) ? Optional.of(token.withExpiresAt(expiresAt)) : Optional.empty();
   }
 
-  /** Revokes a token on all nodes; an invalid token stays invalid. */
+  /** Revokes a token, and so its children, on all nodes; an invalid token stays invalid. */
   public void revoke(Call call, String text) throws Exception {
     Optional<Token> token;
     try {
@@ -475,7 +543,7 @@ public final class Tokens {
   /** Returns false if the token was revoked meanwhile, which is irreversible. */
   private boolean writeExpiry(Call call, String text, long expiresAt) throws Exception {
     return updater.update(Cause.request(call), () -> {
-      StoredRecord<TokenExpiry> old = store.metadata().read(SYSTEM, RecordKind.TOKEN, hash(text));
+      StoredRecord<TokenExpiry> old = record(hash(text));
       return old.value().filter(stored -> stored.expiresAt() == 0).isPresent()
           ? Plan.unchanged(expiresAt == 0)
           : new Plan<>(true, List.of(old.replace(new TokenExpiry(expiresAt), "", recordLifetime(text, expiresAt))),

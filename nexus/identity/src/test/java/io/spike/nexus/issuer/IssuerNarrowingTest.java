@@ -34,6 +34,7 @@ class IssuerNarrowingTest {
       "url";     "url","allowMissingIss":true;   false
       "url";     "url","defaultRole":"web";      false
       "/id";     "/id","tokenCreation":"deny";   true
+      "/id";     "/id","tokenCreation":"allow";  false
       60;        61;                        false
       60;        0;                         false
       "iss";     "other";                   false

@@ -19,9 +19,11 @@ import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.metadata.IdBlockChange;
 import io.spike.store.metadata.SecretIdCreation;
 import io.spike.store.metadata.StoredSecretId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells whether the subject can still authenticate: with its login or SVID, or with the secret IDs and tokens that it got. */
 record AccessStatus(ScanContext scan) {
 
-  /** With more, the item advises blocking their role. */
+  /** With more, the item advises ending all credentials of their identity. */
   private static final int MAX_REVOKE_COMMANDS = 20;
 
   Status ofLogin(Item item) {
@@ -144,8 +146,43 @@ record AccessStatus(ScanContext scan) {
     return lastCreation + Math.min(Long.MAX_VALUE - lastCreation, TimeUnit.SECONDS.toNanos(Collections.max(lifetimes)));
   }
 
-  /** The finding's last time is the latest at which such a token can have been issued. */
   Status ofTokens(Item item) {
+    Status ofIdentity = ofAllTokens(item);
+    return item.finding.accessors().isEmpty() ? ofIdentity : ofKnownTokens(item, ofIdentity);
+  }
+
+  /** For tokens whose accessors are known, and whose children end with them. */
+  private Status ofKnownTokens(Item item, Status ofIdentity) {
+    String name = item.finding.name();
+    List<String> valid = new ArrayList<>();
+    long endedAt = 0;
+    for (String accessor : item.finding.accessors()) {
+      try {
+        OptionalLong end = scan.services().tokens().endedBy(accessor);
+        endedAt = Math.max(endedAt, end.orElse(0));
+        if (end.isEmpty()) {
+          valid.add(accessor);
+        }
+      } catch (TenantClosedException _) {
+        return unavailable(name);
+      }
+    }
+    int count = item.finding.accessors().size();
+    String detail = scan.subjectName() + " has " + (count == 1 ? "a token" : count + " tokens") + " of this identity";
+    if (valid.isEmpty()) {
+      // A revocation of all the identity's tokens may show an earlier end.
+      Evidence ofAll = ofIdentity.evidence();
+      return Status.resolved(name, detail,
+          ofAll != null && ofAll.endedAt() < endedAt ? ofAll : scan.evidence("none of these tokens is valid", endedAt));
+    }
+    return Status.of(State.EXPOSED, name, detail,
+        valid.size() > MAX_REVOKE_COMMANDS
+            ? List.of("spike auth revoke-tokens " + ShellWord.of(name))
+            : valid.stream().map(accessor -> "spike auth revoke-tokens --accessor " + accessor).toList());
+  }
+
+  /** The finding's last time is the latest at which such a token can have been issued. */
+  private Status ofAllTokens(Item item) {
     String name = item.finding.name();
     long issuedUntil = item.finding.last();
     String detail = scan.subjectName() + " may hold tokens of this identity";
@@ -208,6 +245,9 @@ record AccessStatus(ScanContext scan) {
    * later ones, and a JWT logs in again once its block is lifted.
    */
   boolean coversTokens(Item item, Status current) {
+    if (!item.finding.accessors().isEmpty()) {
+      return current.state() != State.EXPOSED;
+    }
     Evidence evidence = item.evidence().orElseThrow();
     boolean acceptsEarlierJwt = current.state() == State.EXPOSED && !item.finding.name().startsWith("spiffe://")
         && IssuerScopedName.parse(item.finding.name()).flatMap(this::issuerOf).filter(issuer -> !issuer.isAppRole())

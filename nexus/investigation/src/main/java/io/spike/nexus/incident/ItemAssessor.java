@@ -137,7 +137,8 @@ final class ItemAssessor {
         resolution == null ? status.detail() : status.detail().split("; ", 2)[0], commands,
         origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
         finding.actor(), finding.count(), instant(finding.first()), instant(finding.last()), status.version(),
-        status.keys(), basis, resolution);
+        status.keys(), basis, resolution, List.of(), false,
+        item.kind() == Kind.TOKENS && state == State.EXPOSED ? List.copyOf(finding.accessors()) : List.of());
   }
 
   private IncidentEvent describe(Evidence evidence) {

@@ -116,7 +116,7 @@ final class LeakSearch {
       checkCanceled();
       Optional<Token> token = scan.services().tokens().parse(candidate);
       Optional<FoundSecretId> secretId = secretIds.apply(candidate);
-      token.ifPresent(this::addToken);
+      token.ifPresent(claims -> addToken(candidate, claims));
       secretId.ifPresent(this::addSecretId);
       if (token.isPresent() || secretId.isPresent()) {
         text.markMatched(candidate);
@@ -126,10 +126,10 @@ final class LeakSearch {
     }
   }
 
-  private void addToken(Token token) {
+  private void addToken(String candidate, Token token) {
     lastIssue = Math.max(lastIssue, token.issuedAt());
     long knownFrom = Math.max(token.issuedAt(), Math.min(scan.opening().since(), token.maxExpiresAt()));
-    Optional<Finding> finding = StoredCredentials.findingOf(scan, token, knownFrom, "");
+    Optional<Finding> finding = StoredCredentials.findingOf(scan, candidate, token, knownFrom, "");
     finding.ifPresent(each -> matches.add(new LeakMatch("token", each.name(), "", 0, false, List.of(), List.of())));
     scan.incident().add(finding.orElseGet(() -> LeakGap.UNSEARCHED_TOKEN.newFinding(scan.incident().id.tenant())));
   }

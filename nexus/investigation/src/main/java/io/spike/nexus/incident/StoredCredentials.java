@@ -51,7 +51,7 @@ final class StoredCredentials {
     List<IssuerHistory.FoundSecretId> secretIds = new ArrayList<>();
     scan.values().forEachCredential(version, text -> {
       scan.services().tokens().parse(text).filter(token -> token.maxExpiresAt() > knownFrom)
-          .ifPresent(token -> addToken(token, source, version, knownFrom));
+          .ifPresent(token -> addToken(text, token, source, version, knownFrom));
       findSecretId(text).ifPresent(secretIds::add);
     });
     secretIds.stream().filter(found -> found.validUntil() > knownFrom - ScanContext.CLOCK_SKEW_NANOS)
@@ -83,13 +83,13 @@ final class StoredCredentials {
     return IntStream.of(0, tenant).mapToObj(scan.issuers()::list).flatMap(List::stream).anyMatch(Issuer::isAppRole);
   }
 
-  private void addToken(Token token, Item source, long version, long knownFrom) {
-    findingOf(scan, token, knownFrom, source.finding.actor()).ifPresentOrElse(
+  private void addToken(String text, Token token, Item source, long version, long knownFrom) {
+    findingOf(scan, text, token, knownFrom, source.finding.actor()).ifPresentOrElse(
         finding -> scan.incident().add(finding.addOrigin(source.finding.id())), () -> addGap(source, version));
   }
 
   /** Empty if the token's identity is outside the incident's tenant. */
-  static Optional<Finding> findingOf(ScanContext scan, Token token, long knownFrom, String actor) {
+  static Optional<Finding> findingOf(ScanContext scan, String text, Token token, long knownFrom, String actor) {
     Credential.Login login = token.login();
     String owner = login == null ? scan.services().authorizer().principal(token.id()).tenant() : token.tenant();
     if (scan.incident().id.scope() != null && !scan.incident().id.tenantName().equals(owner)) {
@@ -100,7 +100,12 @@ final class StoredCredentials {
         : new IssuerScopedName(token.tenant(), login.issuer(), login.subject()).toString();
     // Its children are issued later, but only until the token itself expires.
     long issuedUntil = Math.max(token.issuedAt(), Math.min(scan.openedAt(), Math.max(knownFrom, token.maxExpiresAt())));
-    return Optional.of(Item.newFinding(Kind.TOKENS, holder).addUses(knownFrom, issuedUntil, 0, actor));
+    // Tokens that can be revoked one by one are a separate item, because ending them says nothing about the others.
+    String accessor = token.isRevocableWithChildren() ? scan.services().tokens().accessorOf(text) : "";
+    Finding finding = accessor.isEmpty()
+        ? Item.newFinding(Kind.TOKENS, holder)
+        : Item.newFinding(Kind.TOKENS, 0, "accessors " + holder, holder, 0).addAccessor(accessor);
+    return Optional.of(finding.addUses(knownFrom, issuedUntil, 0, actor));
   }
 
   private void addGap(Item source, long version) {

@@ -27,6 +27,7 @@ import io.spike.nexus.issuer.RoleDirectory;
 import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.token.TokenAccessors;
 import io.spike.nexus.token.TokenRevocations;
 import io.spike.nexus.token.Tokens;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class AuthFeature {
   private final SecretIds secretIds;
   private final Tokens tokens;
   private final TokenRevocations revocations;
+  private final TokenAccessors accessors;
   private final IdBlocks idBlocks;
   private final JwtSvids svids;
   private final Logins logins;
@@ -61,6 +63,7 @@ public final class AuthFeature {
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     revocations = new TokenRevocations(node.store(), node.reader(), node.writer(), registry, node.config().roles(),
         node.clock());
+    accessors = new TokenAccessors(node.store(), tokens, revocations);
     idBlocks = new IdBlocks(node.store(), node.reader(), node.writer(), node.config().roles(), node.clock());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
@@ -84,7 +87,7 @@ public final class AuthFeature {
         : Stream
             .of(IssuerRoutes.of(issuers, new LoginBlocks(issuers, history, incidents)), SecretIdRoutes.of(secretIds),
                 TokenRoutes.of(revocations), IdBlockRoutes.of(idBlocks, incidents, revocations),
-                SessionRoutes.of(logins, tokens, codeFlow))
+                SessionRoutes.of(logins, tokens, accessors, codeFlow))
             .flatMap(List::stream)
             .toList();
   }
@@ -108,6 +111,10 @@ public final class AuthFeature {
 
   public Tokens tokens() {
     return tokens;
+  }
+
+  public TokenAccessors accessors() {
+    return accessors;
   }
 
   public JwtSvids svids() {

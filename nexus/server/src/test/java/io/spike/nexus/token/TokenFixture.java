@@ -158,7 +158,7 @@ public final class TokenFixture implements AutoCloseable {
 
   static IssuerRole role(Credential login, String tokenType, Duration ttl, Duration maxTtl) {
     return new IssuerRole(ROLE, login.id().path(), Map.of("groups", List.of("staff")), tokenType, ttl.toSeconds(),
-        maxTtl.toSeconds(), ROLE_ID, "groups");
+        maxTtl.toSeconds(), ROLE_ID, "groups").withTokenCreation(IssuerRole.ALLOW);
   }
 
   void setRole(Credential login, IssuerRole role, LoginBlock... blocks) throws Exception {

@@ -40,7 +40,7 @@ class TokenKeyReplacementTest {
         return node.now();
       });
 
-      assertThat(tokens.createChild(workload, Optional.of(parent), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0)))
+      assertThat(tokens.createChild(workload, Optional.of(parent), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0), false))
           .isEmpty();
       assertThat(clockReads).as("the child was signed").hasValueGreaterThan(2);
     }

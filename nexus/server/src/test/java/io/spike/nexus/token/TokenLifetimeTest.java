@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.entry.Header;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a token, its renewals and its children may last. */
 class TokenLifetimeTest {
@@ -131,16 +133,57 @@ class TokenLifetimeTest {
   @Test
   void childCannotOutlastMaxTtlOfParent() throws Exception {
     assertThat(createChild(issue(workload, SERVICE, 10, 30).text()).maxExpiresAt()).isEqualTo(inMinutes(30));
-    assertThat(tokens.createChild(workload, Optional.empty(), new Tokens.Lifetime(SERVICE, 0, 0)))
+    assertThat(tokens.createChild(workload, Optional.empty(), new Tokens.Lifetime(SERVICE, 0, 0), false))
         .as("without a parent").map(child -> child.token().maxExpiresAt()).contains(inMinutes(1440));
   }
 
-  @Test
-  void roleCanDenyChildren() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", IssuerRole.DENY})
+  void roleMustAllowChildren(String tokenCreation) throws Exception {
     Credential login = node.newLogin();
     String token = node.issue(login);
-    node.setRole(login, role(login, "", ZERO, ZERO).withTokenCreation(IssuerRole.DENY));
+    node.setRole(login, role(login, "", ZERO, ZERO).withTokenCreation(tokenCreation));
     assertThatThrownBy(() -> createChild(token)).isInstanceOf(CreationDeniedException.class);
+  }
+
+  @Test
+  void childLastsWhileItsParentIsRenewed() throws Exception {
+    String parent = issue(workload, SERVICE, 10, 0).text();
+    String child = issueChild(parent).text();
+
+    assertRenewal(parent, 20, 20);
+    node.advance(ofMinutes(19));
+    assertThat(tokens.find(child)).isPresent();
+
+    node.advance(ofMinutes(1));
+    assertThat(tokens.find(child)).isEmpty();
+    assertThat(node.renew(child, ZERO)).isEmpty();
+    assertThat(tokens.invalidReason(child)).isEqualTo(DenialReason.TOKEN_ANCESTOR_ENDED.code());
+  }
+
+  @Test
+  void deepestDescendantEndsWithLoginAndCreatesNothing() throws Exception {
+    String login = node.issue(workload);
+    String descendant = login;
+    for (int depth = 0; depth < Ancestry.MAX_DEPTH; depth++) {
+      descendant = issueChild(descendant).text();
+    }
+    String deepest = descendant;
+    assertThatThrownBy(() -> createChild(deepest)).hasMessageContaining("at most 4 ancestors");
+
+    node.revoke(login);
+
+    assertThat(tokens.find(deepest)).isEmpty();
+  }
+
+  @Test
+  void accessorAndTokenAreNotInterchangeable() throws Exception {
+    Tokens.IssuedToken issued = issue(workload, SERVICE, 10, 0);
+
+    assertThat(tokens.tokenOf(issued.accessor())).contains(issued.text());
+    assertThat(tokens.credential(issued.accessor())).isEmpty();
+    assertThat(tokens.credential("s" + issued.accessor().substring(1))).isEmpty();
+    assertThat(tokens.tokenOf("a" + issued.text().substring(1))).isEmpty();
   }
 
   @Test
@@ -166,8 +209,12 @@ class TokenLifetimeTest {
   }
 
   private static Token createChild(String parent) throws Exception {
+    return issueChild(parent).token();
+  }
+
+  private static Tokens.IssuedToken issueChild(String parent) throws Exception {
     Credential caller = tokens.credential(parent).orElseThrow();
-    return tokens.createChild(caller, Optional.of(parent), new Tokens.Lifetime(SERVICE, 0, 0)).orElseThrow().token();
+    return tokens.createChild(caller, Optional.of(parent), new Tokens.Lifetime(SERVICE, 0, 0), false).orElseThrow();
   }
 
   private static void assertRenewal(String token, int requestedMinutes, int grantedMinutes) throws Exception {

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.IssuerRole;
 import io.spike.api.LoginBlock;
 import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -238,8 +240,25 @@ class TokenValidityTest {
   }
 
   @Test
+  void otherSpellingOfRevokedTokenIsRejected() throws Exception {
+    // Only some lengths leave unused bits in the last character.
+    String token = "";
+    for (String path = "/a"; token.length() % 4 != 1; path += "a") {
+      token = node.issue(Credential.certificate(SpiffeId.parse("spiffe://spike.ist" + path)));
+    }
+    node.revoke(token);
+    char last = token.charAt(token.length() - 1);
+
+    for (String spelling : List.of(token + "=", token.substring(0, token.length() - 1) + (char) (last + 1))) {
+      assertThat(Base64.getUrlDecoder().decode(spelling.substring(2))).as("decodes to the same token")
+          .isEqualTo(Base64.getUrlDecoder().decode(token.substring(2)));
+      assertThat(tokens.credential(spelling)).isEmpty();
+    }
+  }
+
+  @Test
   void oversizedOrTruncatedTokenIsRejected() throws Exception {
-    assertThat(tokens.parse("s." + "A".repeat(Tokens.MAX_LENGTH))).isEmpty();
+    assertThat(tokens.parse("s." + "A".repeat(TokenSigner.MAX_LENGTH))).isEmpty();
     byte[] claims = tokens.parse(node.issue(workload)).orElseThrow().encode();
     assertThatIllegalArgumentException().isThrownBy(() -> Token.decode(Arrays.copyOf(claims, 4)))
         .withMessage("truncated token");
@@ -312,6 +331,6 @@ class TokenValidityTest {
     assertThat(tokens.invalidReason(token)).isEqualTo(reason);
     assertThat(node.renew(token, ZERO)).isEmpty();
     assertThat(tokens.createChild(tokens.credential(token).orElseThrow(), Optional.of(token),
-        new Tokens.Lifetime(SERVICE, 0, 0))).isEmpty();
+        new Tokens.Lifetime(SERVICE, 0, 0), false)).isEmpty();
   }
 }

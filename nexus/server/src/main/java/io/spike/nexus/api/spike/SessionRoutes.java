@@ -11,6 +11,8 @@ import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.RenewTokenResponse;
+import io.spike.api.RevokeTokenRequest;
+import io.spike.api.RevokeTokenResponse;
 import io.spike.api.WhoAmIAnswer;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
@@ -27,6 +29,7 @@ import io.spike.nexus.issuer.ClientSecrets;
 import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
+import io.spike.nexus.token.TokenAccessors;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.policy.GroupGrantee;
 import java.time.Instant;
@@ -37,7 +40,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * HTTP routes for logging in with a JWT, a secret ID or an OIDC authorization code, renewing a token, logging out, and showing the caller's identity.
+ * HTTP routes for logging in with a JWT, a secret ID or an OIDC authorization code, renewing or revoking a token, and showing the caller's identity.
  */
 public final class SessionRoutes {
 
@@ -51,7 +54,7 @@ public final class SessionRoutes {
     this.tokens = tokens;
   }
 
-  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, OidcCodeFlow codeFlow) {
+  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, TokenAccessors accessors, OidcCodeFlow codeFlow) {
     SessionRoutes routes = new SessionRoutes(logins, tokens, codeFlow);
     return List.of(
         SpikeRoute.httpRequestRoute(AuthEndpoints.LOGIN, routes::verify, routes::login)
@@ -69,6 +72,7 @@ public final class SessionRoutes {
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, SessionRoutes::readEmptyBody, routes::logout),
         SpikeRoute.httpRequestRoute(AuthEndpoints.RENEW_TOKEN, SessionRoutes::readEmptyBody, routes::renew),
+        SpikeRoute.rawRoute(AuthEndpoints.REVOKE_TOKEN, (call, request) -> revoke(call, accessors, request)),
         SpikeRoute.httpRequestRoute(AuthEndpoints.WHOAMI, (request, _) -> request, routes::whoami));
   }
 
@@ -139,6 +143,14 @@ public final class SessionRoutes {
         .orElseThrow(() -> Failure.badRequest("this request was not authenticated by a token, so there is no token to "
             + "revoke")));
     return json(AuthEndpoints.LOGOUT, EmptyAnswer.OK);
+  }
+
+  private static HttpResponse revoke(Call call, TokenAccessors accessors, RevokeTokenRequest request) throws Exception {
+    Token token = accessors.revoke(call, request.accessor())
+        .orElseThrow(() -> Failure.badRequest("no token of this cluster has this accessor; copy all of it from the"
+            + " incident or from 'vault token lookup'"));
+    return json(AuthEndpoints.REVOKE_TOKEN, new RevokeTokenResponse(token.id().toString(),
+        token.isRevocableWithChildren() ? List.of() : List.of(TokenAccessors.CHILDREN_MAY_SURVIVE), null));
   }
 
   private HttpResponse renew(Call call, HttpRequest request) throws Exception {

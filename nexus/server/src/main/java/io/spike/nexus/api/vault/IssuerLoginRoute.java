@@ -115,15 +115,19 @@ final class IssuerLoginRoute {
    */
   private HttpResponse issue(Call call, Login login) throws Exception {
     Logins.VerifiedLogin verified = login.verified;
-    if (verified != null && verified.secretId() != null) {
+    if (verified == null) {
+      return TokenResponses.login(call, login.request,
+          tokens.logInWithSvid(call, login.credential, TokenParameters.loginLifetime(login.request)), Map.of());
+    }
+    if (verified.secretId() != null) {
       Map<String, String> metadata = new HashMap<>(verified.secretId().details().metadata());
       metadata.put("role_name", verified.role().name());
-      return LoginRoutes.authResponse(call, login.request,
+      return TokenResponses.login(call, login.request,
           logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.SERVICE)), metadata);
     }
-    return LoginRoutes.authResponse(call, login.request, verified == null
-        ? tokens.logInWithSvid(call, login.credential, TokenParameters.loginLifetime(login.request))
-        : logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
+    return TokenResponses.login(call, login.request,
+        logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)),
+        Map.of("role", verified.role().name()));
   }
 
   /** Unlike other denials, a rejected login says why. */

@@ -1,8 +1,5 @@
 package io.spike.nexus.api.vault;
 
-import static io.spike.nexus.api.vault.TokenParameters.seconds;
-
-import io.spike.api.wire.JsonOutput;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
@@ -17,13 +14,12 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.token.CreationDeniedException;
 import io.spike.nexus.token.Token;
+import io.spike.nexus.token.TokenAccessors;
+import io.spike.nexus.token.TokenDetails;
 import io.spike.nexus.token.Tokens;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Vault's routes for login with a SPIFFE certificate or JWT-SVID, and to create, look up, renew and revoke tokens. */
 final class LoginRoutes {
@@ -32,10 +28,12 @@ final class LoginRoutes {
   private static final Pattern LOGIN = Pattern.compile("auth/[^/]+/login(/.*)?");
 
   private final Tokens tokens;
+  private final TokenAccessors accessors;
   private final JwtSvids svids;
 
-  private LoginRoutes(Tokens tokens, JwtSvids svids) {
+  private LoginRoutes(Tokens tokens, TokenAccessors accessors, JwtSvids svids) {
     this.tokens = tokens;
+    this.accessors = accessors;
     this.svids = svids;
   }
 
@@ -47,8 +45,8 @@ final class LoginRoutes {
     }
   }
 
-  static Map<String, Map<String, Route<?>>> of(Tokens tokens, JwtSvids svids) {
-    LoginRoutes routes = new LoginRoutes(tokens, svids);
+  static Map<String, Map<String, Route<?>>> of(Tokens tokens, TokenAccessors accessors, JwtSvids svids) {
+    LoginRoutes routes = new LoginRoutes(tokens, accessors, svids);
     Route<?> byCertificate = new Route<>(Operation.LOGIN, routes::read, login -> login.credential().id().toString(),
         routes::login);
     Route<?> lookup = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
@@ -64,8 +62,14 @@ final class LoginRoutes {
         (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
     Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.revoke(call, request, ownToken(request)));
-    Route<?> createOrphan = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::create);
-    Route<?> create = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::createInsteadOfChild);
+    Route<?> revokeOrphan = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::revokeInsteadOfOrphaning);
+    Route<?> lookupAccessor = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::lookupByAccessor);
+    Route<?> renewAccessor = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::renewByAccessor);
+    Route<?> revokeAccessor = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::revokeByAccessor);
+    Route<?> createOrphan = VaultRequest.anyCallerRoute(Operation.LOGIN,
+        (call, request) -> routes.create(call, request, /* isOrphanRoute= */ true));
+    Route<?> create = VaultRequest.anyCallerRoute(Operation.LOGIN,
+        (call, request) -> routes.create(call, request, /* isOrphanRoute= */ false));
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
@@ -77,8 +81,10 @@ final class LoginRoutes {
         Map.entry("auth/token/renew", Map.of("POST", renew)),
         Map.entry("auth/token/revoke-self", Map.of("POST", revokeSelf)),
         Map.entry("auth/token/revoke", Map.of("POST", revoke)),
-        // All tokens are orphans: revoking a parent never revokes its children.
-        Map.entry("auth/token/revoke-orphan", Map.of("POST", revoke)),
+        Map.entry("auth/token/revoke-orphan", Map.of("POST", revokeOrphan)),
+        Map.entry("auth/token/lookup-accessor", Map.of("POST", lookupAccessor)),
+        Map.entry("auth/token/renew-accessor", Map.of("POST", renewAccessor)),
+        Map.entry("auth/token/revoke-accessor", Map.of("POST", revokeAccessor)),
         Map.entry("auth/token/create-orphan", Map.of("POST", createOrphan)),
         Map.entry("auth/token/create", Map.of("POST", create)));
   }
@@ -103,41 +109,16 @@ final class LoginRoutes {
   }
 
   private HttpResponse login(Call call, Login login) throws Exception {
-    return authResponse(call, login.request(),
-        tokens.logInWithSvid(call, login.credential(), TokenParameters.loginLifetime(login.request())));
+    return TokenResponses.login(call, login.request(),
+        tokens.logInWithSvid(call, login.credential(), TokenParameters.loginLifetime(login.request())), Map.of());
   }
 
-  static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued) {
-    return authResponse(call, request, issued, Map.of());
+  private static String requiredAccessor(VaultRequest request) throws Failure {
+    return request.text("accessor").orElseThrow(() -> Failure.badRequest("missing accessor"));
   }
 
-  static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued,
-      Map<String, String> otherMetadata) {
-    Token token = issued.token();
-    Map<String, String> metadata = new TreeMap<>(otherMetadata);
-    metadata.put("spiffe_id", token.id().toString());
-    return VaultEnvelope.auth(call, request, out -> {
-      out.name("client_token").string(issued.text()).name("accessor").string("");
-      writeDefaultPolicy(out, "policies");
-      writeDefaultPolicy(out, "token_policies");
-      out.name("identity_policies").nullValue().name("metadata").beginObject();
-      metadata.forEach((name, value) -> out.name(name).string(value));
-      out.endObject().name("lease_duration").number(seconds(token.expiresAt() - now()))
-          .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string(type(token))
-          .name("orphan").bool(true).name("mfa_requirement").nullValue().name("num_uses").number(0);
-    });
-  }
-
-  private static void writeDefaultPolicy(JsonOutput out, String name) {
-    out.name(name).beginArray().string("default").endArray();
-  }
-
-  private static long now() {
-    return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-  }
-
-  private static String type(Token token) {
-    return token.type() == Token.Type.BATCH ? "batch" : "service";
+  private static Failure invalidAccessor() {
+    return Failure.badRequest("invalid accessor");
   }
 
   private static Optional<String> tokenInBody(VaultRequest request) {
@@ -163,71 +144,50 @@ final class LoginRoutes {
 
   private HttpResponse lookup(Call call, VaultRequest request, Optional<String> tokenText) throws Exception {
     if (tokenText.isEmpty()) {
-      // A client certificate acts as a login that never needs renewal.
-      return VaultEnvelope.data(call, request, null,
-          out -> writeLookup(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
-              .name("path").string(loginPath(null))
-              .name("explicit_max_ttl").number(0));
+      return TokenResponses.lookupOfSvid(call, request);
     }
     Optional<Token> found = tokens.find(tokenText.get());
     if (found.isEmpty()) {
       denyIfOwnToken(call, request, tokenText.get());
       return VaultFailures.error(403, "access_unauthorized", "bad token");
     }
-    Token token = found.get();
-    long creationTtl = seconds(tokens.creationTtl(tokenText.get()));
-    return VaultEnvelope.data(call, request, null, out -> {
-      writeLookup(out, tokenText.get(), token.id().toString(), type(token), seconds(token.expiresAt() - now()),
-          creationTtl,
-          SecretRoutes.formatTime(token.expiresAt()), token.renewable());
-      out.name("path").string(loginPath(token.login()));
-      out.name("explicit_max_ttl")
-          .number(token.maxExpiresAt() == Token.UNLIMITED ? 0 : seconds(token.maxExpiresAt() - token.issuedAt()));
-      out.name("creation_time").number(token.issuedAt() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
-          .string(SecretRoutes.formatTime(token.issuedAt()));
-      if (token.type() == Token.Type.PERIODIC) {
-        out.name("period").number(creationTtl);
-      }
-    });
+    return TokenResponses.lookup(call, request, tokenText.get(), tokens.describe(tokenText.get(), found.get()));
   }
 
-  private static String loginPath(Credential.@Nullable Login login) {
-    return "auth/" + (login == null ? "cert" : login.issuer()) + "/login";
-  }
-
-  private static JsonOutput writeLookup(JsonOutput out, String id, String spiffeId, String type, long ttl,
-      long creationTtl,
-      String until, boolean renewable) {
-    out.name("id").string(id).name("accessor").string("");
-    writeDefaultPolicy(out, "policies");
-    out.name("ttl").number(ttl).name("creation_ttl").number(creationTtl).name("expire_time");
-    if (until.isEmpty()) {
-      out.nullValue();
-    } else {
-      out.string(until);
-    }
-    return out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
-        .name("orphan").bool(true).name("meta").beginObject().name("spiffe_id")
-        .string(spiffeId).endObject().name("display_name").string(spiffeId).name("entity_id").string("");
+  private HttpResponse lookupByAccessor(Call call, VaultRequest request) throws Exception {
+    return TokenResponses.lookup(call, request, "",
+        accessors.lookUp(call, requiredAccessor(request)).orElseThrow(LoginRoutes::invalidAccessor));
   }
 
   private HttpResponse renew(Call call, VaultRequest request, String tokenText) throws Exception {
     long increment = TokenParameters.duration(request, "increment");
-    long before = now();
+    long before = TokenResponses.now();
     Optional<Token> renewed = tokens.renew(call, tokenText, increment);
     if (renewed.isEmpty()) {
       denyIfOwnToken(call, request, tokenText);
       throw Failure.badRequest("token not found");
     }
-    Token token = renewed.get();
-    boolean periodic = token.type() == Token.Type.PERIODIC;
-    long creationTtl = tokens.creationTtl(tokenText);
-    if (periodic && increment != 0 && increment != creationTtl) {
+    TokenDetails details = tokens.describe(tokenText, renewed.get());
+    warnAboutRenewal(request, details, increment, before);
+    return TokenResponses.renewal(call, request, tokenText, details);
+  }
+
+  private HttpResponse renewByAccessor(Call call, VaultRequest request) throws Exception {
+    long increment = TokenParameters.duration(request, "increment");
+    long before = TokenResponses.now();
+    TokenDetails details = accessors.renew(call, requiredAccessor(request), increment)
+        .orElseThrow(LoginRoutes::invalidAccessor);
+    warnAboutRenewal(request, details, increment, before);
+    return TokenResponses.renewal(call, request, "", details);
+  }
+
+  private void warnAboutRenewal(VaultRequest request, TokenDetails renewed, long increment, long requestedAt) {
+    boolean periodic = renewed.token().type() == Token.Type.PERIODIC;
+    if (periodic && increment != 0 && increment != renewed.creationTtl()) {
       request.warn("increment is ignored: a periodic token is renewed for its period");
     }
-    TokenParameters.warnIfCapped(request, "TTL", periodic || increment == 0 ? creationTtl : increment,
-        Math.min(token.expiresAt() - before, tokens.grantedTtl(0)));
-    return authResponse(call, request, new Tokens.IssuedToken(tokenText, token));
+    TokenParameters.warnIfCapped(request, "TTL", periodic || increment == 0 ? renewed.creationTtl() : increment,
+        Math.min(renewed.token().expiresAt() - requestedAt, tokens.grantedTtl(0)));
   }
 
   private HttpResponse revoke(Call call, VaultRequest request, Optional<String> tokenText) throws Exception {
@@ -237,22 +197,34 @@ final class LoginRoutes {
     return VaultEnvelope.emptySuccess(call, request, null);
   }
 
-  /** The client of a login expects the token to end with its parent, as in Vault. */
-  private HttpResponse createInsteadOfChild(Call call, VaultRequest request) throws Exception {
-    if (call.principal().credential().login() != null) {
-      request.warn("the token survives the revocation of its parent; 'spike auth revoke-tokens' ends both");
+  /** A child names its ancestors, so it cannot be detached from them. */
+  private HttpResponse revokeInsteadOfOrphaning(Call call, VaultRequest request) throws Exception {
+    String text = requiredToken(request);
+    if (tokens.parse(text).filter(Token::isRevocableWithChildren).isPresent()) {
+      request.warn("any children of the token are revoked with it, and do not become orphans");
     }
-    return create(call, request);
+    return revoke(call, request, Optional.of(text));
+  }
+
+  private HttpResponse revokeByAccessor(Call call, VaultRequest request) throws Exception {
+    Optional<Token> revoked = accessors.revoke(call, requiredAccessor(request));
+    if (revoked.isEmpty()) {
+      request.warn("No token found with this accessor");
+    } else if (!revoked.get().isRevocableWithChildren()) {
+      request.warn(TokenAccessors.CHILDREN_MAY_SURVIVE);
+    }
+    return VaultEnvelope.emptySuccess(call, request, null);
   }
 
   /** Creates another token for the same identity, with the same limits. */
-  private HttpResponse create(Call call, VaultRequest request) throws Exception {
+  private HttpResponse create(Call call, VaultRequest request, boolean isOrphanRoute) throws Exception {
     Tokens.Lifetime requested = TokenParameters.createdTokenLifetime(request, tokens);
+    boolean isOrphanRequested = request.booleanField("no_parent").orElse(false) || isOrphanRoute;
     Credential caller = call.principal().credential();
     Optional<String> parent = ownToken(request).filter(_ -> caller.method() == Credential.Method.TOKEN);
     Optional<Tokens.IssuedToken> issued;
     try {
-      issued = tokens.createChild(caller, parent, requested);
+      issued = tokens.createChild(caller, parent, requested, isOrphanRequested);
     } catch (CreationDeniedException e) {
       throw call.permissions().explainedDenial(String.valueOf(e.getMessage()));
     }
@@ -260,6 +232,6 @@ final class LoginRoutes {
       throw call.permissions().invalidTokenDenial(tokens.invalidReason(parent.orElseThrow()));
     }
     TokenParameters.warnIfShorter(request, requested, issued.get().token());
-    return authResponse(call, request, issued.get());
+    return TokenResponses.creation(call, request, issued.get());
   }
 }

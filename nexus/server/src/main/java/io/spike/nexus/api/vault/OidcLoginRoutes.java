@@ -66,7 +66,7 @@ final class OidcLoginRoutes {
   }
 
   private HttpResponse issue(Call call, Callback callback) throws Exception {
-    return LoginRoutes.authResponse(call, callback.request, logins.issue(call, callback.login, Token.Type.SERVICE),
+    return TokenResponses.login(call, callback.request, logins.issue(call, callback.login, Token.Type.SERVICE),
         Map.of("role", callback.login.role().name()));
   }
 

@@ -39,8 +39,6 @@ final class TokenParameters {
     if (request.booleanField("no_default_policy").orElse(false)) {
       request.warn("no_default_policy is ignored: a token has the permissions of its SPIFFE ID");
     }
-    // Every token is an orphan, and the response says so.
-    var _ = request.booleanField("no_parent");
 
     Token.Type type = type("type", request.text("type").orElse(""));
     long period = duration(request, "period");

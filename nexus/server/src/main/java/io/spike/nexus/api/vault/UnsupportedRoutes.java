@@ -24,9 +24,9 @@ enum UnsupportedRoutes {
   /** Enabling auth methods. */
   METHODS("sys/auth",
       "certificate and JWT-SVID login are built in, and 'spike auth issuer' configures Kubernetes, JWT and AppRole login"),
-  /** Token accessors and roles. */
-  TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself. Tokens have no"
-      + " accessors: to end a leaked token and those created from it, run 'spike auth revoke-tokens'"),
+  /** Token roles, and the list of accessors. */
+  TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself or its"
+      + " accessor. Tokens cannot be listed: to end all tokens of an identity, run 'spike auth revoke-tokens'"),
   /** Other auth methods, and the configuration of all. */
   LOGINS("auth", UnsupportedRoutes.LOGIN_HELP),
   /** Cluster management. */

@@ -51,11 +51,18 @@ final class VaultEnvelope {
     return finish(200, null, request.warnings(), out.name("auth").nullValue());
   }
 
+  /** Data from a mount of this type that does not come from the log. */
+  static HttpResponse mountData(Call call, VaultRequest request, String mountType, FieldWriter data) {
+    JsonOutput out = begin(call).name("data").beginObject();
+    data.accept(out);
+    return finish(200, null, request.warnings(), out.endObject().name("auth").nullValue(), mountType);
+  }
+
   /** The response to a login or renewal. */
-  static HttpResponse auth(Call call, VaultRequest request, FieldWriter auth) {
+  static HttpResponse auth(Call call, VaultRequest request, String mountType, FieldWriter auth) {
     JsonOutput out = begin(call).name("data").nullValue().name("auth").beginObject();
     auth.accept(out);
-    return finish(200, null, request.warnings(), out.endObject());
+    return finish(200, null, request.warnings(), out.endObject(), mountType);
   }
 
   /** Only warnings. */

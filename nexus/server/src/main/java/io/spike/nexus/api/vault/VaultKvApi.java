@@ -23,6 +23,7 @@ import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
 import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.token.TokenAccessors;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.tenant.TenantPath;
 import java.util.Arrays;
@@ -70,8 +71,8 @@ public final class VaultKvApi implements Api {
   /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
-  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      LoopbackLogins loopbackLogins,
+  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, TokenAccessors accessors, JwtSvids svids,
+      Logins logins, LoopbackLogins loopbackLogins,
       Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, TransitApi transit,
       Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
@@ -85,7 +86,7 @@ public final class VaultKvApi implements Api {
     all.putAll(authMethods.routes());
     all.putAll(StatusRoutes.of(node));
     all.putAll(CapabilityRoutes.of(node, aliases));
-    all.putAll(LoginRoutes.of(tokens, svids));
+    all.putAll(LoginRoutes.of(tokens, accessors, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.oidcLogin = new OidcLoginRoutes(logins, loopbackLogins);
