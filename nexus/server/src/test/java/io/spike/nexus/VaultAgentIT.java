@@ -197,6 +197,18 @@ class VaultAgentIT {
   }
 
   @Test
+  void vaultCliRevokesTokenByAccessor() throws Exception {
+    String token = "X-Vault-Token: " + run("token", "create", "-field=token");
+    String accessor = text(call(admin, 200, "GET", "auth/token/lookup-self", "", token), "data", "accessor");
+
+    run("token", "renew", "-accessor", accessor);
+    assertThat(run("token", "lookup", "-accessor", accessor)).contains("last_renewal_time");
+    run("token", "revoke", "-accessor", accessor);
+
+    call(admin, 403, "GET", "auth/token/lookup-self", "", token);
+  }
+
+  @Test
   void vaultCliGetsNoWarningsForItsDefaultParameters() throws Exception {
     String periodic = run("token", "create", "-period=1m", "-explicit-max-ttl=1h", "-field=token");
     assertThat(text(call(admin, 200, "GET", "auth/token/lookup-self", "", "X-Vault-Token: " + periodic), "data",

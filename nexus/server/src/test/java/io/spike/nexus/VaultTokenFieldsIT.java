@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,8 @@ class VaultTokenFieldsIT {
           .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
           HttpResponse.BodyHandlers.ofString()).body();
       createRoles(vault, ",'token_policies':'creator'");
-      dev.write("sys/policy/creator", "{'policy':'path \\'auth/token/*\\' {capabilities=[\\'update\\']}'}");
+      UnaryOperator<String> rule = name -> "path \\'auth/token/" + name + "\\' { capabilities = [\\'update\\'] } ";
+      dev.write("sys/policy/creator", "{'policy':'" + rule.apply("create") + rule.apply("lookup-self") + "'}");
       createRoles(spike, "");
       admin.ok(Routes.ISSUERS, "{'issuer':" + json(admin.ok(Routes.ISSUERS + "?action=get",
           "{'tenant':'" + TENANT + "','name':'approle'}").body(), "issuers").elements().getFirst().text()

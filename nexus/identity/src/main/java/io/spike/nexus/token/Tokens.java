@@ -393,7 +393,7 @@ public final class Tokens {
         return Optional.of(lookup.expiresAt == 0 ? DenialReason.TOKEN_REVOKED.code() : EXPIRED_REASON);
       }
       // An ancestor's revocation is kept until that token has expired, which ends its children too.
-      if (hasPassed(lookup.ancestorsExpireAt)) {
+      if (!token.isOrphan() && hasPassed(lookup.ancestorsExpireAt)) {
         return Optional.of(DenialReason.TOKEN_ANCESTOR_ENDED.code());
       }
       Optional<String> reason = invalidLoginReason(token);
