@@ -27,7 +27,9 @@ export function RevokeLeakedTokens({ scan, reload }: { scan: Scan; reload(): voi
       )}
       {isOpen && (
         <ActionDialog title={`${label}?`} submit="Revoke" danger run={run} onClose={() => setOpen(false)}>
-          <p>This ends the leaked tokens and those created from them. The other tokens of these identities stay valid:</p>
+          <p>
+            This ends the leaked tokens and those created from them. The other tokens of these identities stay valid:
+          </p>
           <code>{items.map(({ name }) => toReadable(name)).join(", ")}</code>
         </ActionDialog>
       )}

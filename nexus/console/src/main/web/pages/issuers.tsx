@@ -125,7 +125,8 @@ function IssuerPanel(props: {
           ...(issuer.type === "approle" ? APP_ROLE_COLUMNS : JWT_COLUMNS),
           TTL: (role) => (role.ttlSeconds ? duration(role.ttlSeconds) : "Default"),
           "Maximum TTL": (role) => (role.maxTtlSeconds ? duration(role.maxTtlSeconds) : "Default"),
-          "Creates tokens": (role) => (role.tokenCreation ? (role.tokenCreation === "allow" ? "Yes" : "No") : "Default"),
+          "Creates tokens": (role) =>
+            role.tokenCreation ? (role.tokenCreation === "allow" ? "Yes" : "No") : "Default",
         }}
       />
       {may("policy list") && issuer.roles?.some((role) => role.groupsClaim) && <Groups {...props} />}
