@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 final class TokenCreationCheck {
 
   private static final int MAX_RECORDS = 100_000;
-  private static final Duration INDEX_WAIT = Duration.ofSeconds(1);
+  private static final Duration INDEX_WAIT = Duration.ofSeconds(3);
   /** A creation is recorded as a login whose path is the operation's name. A real login has its role or ID there. */
   private static final AuditFilter CREATIONS = AuditFilter.SUCCESSFUL.withOperation(Operation.LOGIN.auditName())
       .onPath(Operation.LOGIN.auditName());
