@@ -74,8 +74,11 @@ class TimeLimitedAccessIT {
     assertThat(access.canRead(token, "audit/db")).isTrue();
     assertThat(access.run(0, "access list audit/")).contains(endIn(granted).toString(), "yearly");
 
+    access.nexus.admin.audit().storage();
+    String position = String.valueOf(access.nexus.admin.position());
     Instant end = endIn(access.run(0, "access grant carl@sso.test audit/ --as reader --for 3s"));
     awaitTime(end);
+    runAs(token, ExitCode.DENIED, "watch audit/ --from " + position);
     String denial = runAs(token, ExitCode.DENIED, "secret get audit/db");
     assertThat(access.send(token, "", "GET secret/data/audit/db", Map.of()).statusCode()).isEqualTo(403);
     assertThat(access.nexus.shellWithToken(token).run("secret list audit/").out()).doesNotContain("audit/db");
@@ -108,7 +111,7 @@ class TimeLimitedAccessIT {
     assertThat(canWrite(token, "both/db")).isFalse();
     assertThat(access.canRead(token, "both/db")).isTrue();
 
-    access.run(0, "access grant dev@sso.test both/ --as editor --on-demand 1h");
+    access.run(0, "access grant dev@sso.test both/ --as editor --on-demand 1h --until never");
     access.run(0, "access revoke dev@sso.test both/");
     assertThat(access.canRead(token, "both/db")).isFalse();
     runAs(token, ExitCode.DENIED, "access start both/ --reason again");
@@ -126,6 +129,10 @@ class TimeLimitedAccessIT {
     assertThat(access.config("apply --yes", grant + "}").exitCode()).isNotZero();
     assertThatThrownBy(() -> access.nexus.admin.putPolicy(stored.toRequest().withTimeLimit(null, false)))
         .hasMessageContaining("would remove that limit");
+    assertThatThrownBy(() -> access.nexus.admin.putPolicy(new PutPolicyRequest("grant:person:temp:kept/",
+        stored.spiffeIdPattern(), stored.pathPattern(), stored.permissions(), OptionalLong.empty())))
+        .hasMessageContaining("would remove that limit");
+    access.run(ExitCode.USAGE, "access grant person:temp kept/ --as reader --on-demand 1h");
     // What a client that knows no time limits would copy.
     assertThatThrownBy(() -> access.nexus.admin.putPolicy(new PutPolicyRequest("copy", stored.spiffeIdPattern(),
         stored.pathPattern(), List.of("read", "list", "has-time-limit"), OptionalLong.empty())))

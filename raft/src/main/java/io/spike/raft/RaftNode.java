@@ -238,6 +238,11 @@ public final class RaftNode implements AutoCloseable {
     return components.clusterClock;
   }
 
+  /** Like {@link #clusterClock}, but where two clocks disagree it takes the earlier instead of the later. */
+  public InstantSource earlierClusterClock() {
+    return components.clusterClock::earlierInstant;
+  }
+
   /** Whether {@link #clusterClock} rests on a majority of the clocks, which takes a moment after a start. */
   public boolean knowsClusterTime() {
     return components.clusterClock.hasMajority();

@@ -216,6 +216,11 @@ public final class StoredPolicies {
    * @param location as sent, valid or not; empty for everywhere
    */
   public boolean allowsAnyPathUnder(String caller, String location, Permission permission) {
+    return allowsAnyPathUnder(caller, location, permission, this::now);
+  }
+
+  /** The same with the active policies deciding at another time. */
+  public boolean allowsAnyPathUnder(String caller, String location, Permission permission, LongSupplier time) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     // The location may be a whole tenant, which is not a valid secret path.
     String inner = location + "/any";
@@ -225,7 +230,7 @@ public final class StoredPolicies {
     for (int each : spansTenants ? log.state().tenants().keySet() : new TreeSet<>(List.of(SYSTEM, tenant))) {
       try {
         if ((each != SYSTEM || !isClosedToOperators(tenant))
-            && activePolicies(each).allowsAnyPathUnder(caller, location, permission)) {
+            && activePolicies(each).at(time).allowsAnyPathUnder(caller, location, permission)) {
           return true;
         }
       } catch (SealedException e) {

@@ -34,7 +34,7 @@ final class AccessStart extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format.addTo(Command.named("start", "[path]", "Start access that you have been granted on demand.", """
-        The access is yours alone, and covers the grant's whole path. Starting it again replaces its end.
+        The access is for your SPIFFE ID, and covers the grant's whole path. Starting it again replaces its end.
         Without a path, lists your on-demand grants.
         Example:
           spike access start prod/ --reason 'incident 4711'""")

@@ -65,8 +65,7 @@ final class ReplicationPhase {
     // Closed after everything that writes.
     continuous = components.add(new ContinuousBackup(store, raft, config.backups(), storage.unshipped));
     peers = components.add(new PeerStatusCache(raft));
-    // As for tokens, a node whose own clock is ahead refuses early.
-    store.policies().setClock(() -> Math.max(Clocks.nanos(clock), Clocks.nanos(raft.clusterClock())));
+    store.policies().setClock(() -> Clocks.nanos(raft.clusterClock()));
     reserve = new DiskReserve(config.dataDirectory());
     DiskReserveTask reserveTask = components.add(new DiskReserveTask(raft, peers, reserve, store.log()));
     started.complete(new NodeState.Replication(raft, peers, reserveTask));

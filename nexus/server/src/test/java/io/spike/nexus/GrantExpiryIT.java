@@ -30,6 +30,8 @@ class GrantExpiryIT {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       cluster.setClockError(SLOW, Duration.ofHours(-1));
       restart(cluster, SLOW);
+      await("the first node has heard all clocks",
+          () -> cluster.node(0).raft().earlierClusterClock().instant().isAfter(Instant.now().minusSeconds(1)));
       for (String folder : List.of("idle", "leaderless")) {
         post(cluster, 0, "/v1/store/secrets", "{'path':'" + folder + "/db','values':{'k':'v'}}");
       }
@@ -95,7 +97,8 @@ class GrantExpiryIT {
     cluster.stop(node);
     cluster.restart(node);
     cluster.awaitServing();
-    await("the node knows the time", () -> cluster.node(node).raft().knowsClusterTime());
+    await("the node has heard both other clocks", () -> cluster.node(node).raft().earlierClusterClock().instant()
+        .isAfter(Instant.now().minusSeconds(1)));
   }
 
   private static void awaitTime(Instant time) {

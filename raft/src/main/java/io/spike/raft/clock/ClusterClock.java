@@ -60,9 +60,19 @@ public final class ClusterClock implements InstantSource {
 
   @Override
   public Instant instant() {
-    long monotonicNow = monotonicNanos.getAsLong();
-    long[] clocks = LongStream.concat(LongStream.of(ClockGuard.toEpochNanos(clock.instant())),
-        LongStream.of(voterOffsets).map(offset -> offset + monotonicNow)).sorted().toArray();
+    long[] clocks = readClocks();
     return Instant.ofEpochSecond(0, clocks[clocks.length / 2]);
+  }
+
+  /** Like {@link #instant}, with the earlier of two middle clocks, which a minority of fast clocks never advances. */
+  public Instant earlierInstant() {
+    long[] clocks = readClocks();
+    return Instant.ofEpochSecond(0, clocks[(clocks.length - 1) / 2]);
+  }
+
+  private long[] readClocks() {
+    long monotonicNow = monotonicNanos.getAsLong();
+    return LongStream.concat(LongStream.of(ClockGuard.toEpochNanos(clock.instant())),
+        LongStream.of(voterOffsets).map(offset -> offset + monotonicNow)).sorted().toArray();
   }
 }

@@ -50,6 +50,12 @@ class ClusterClockTest {
   }
 
   @Test
+  void durationDoesNotCountFromFastClock() {
+    hear("b", NOW + HOUR);
+    assertThat(ClockGuard.toEpochNanos(clock.earlierInstant())).isEqualTo(NOW);
+  }
+
+  @Test
   void silentPeersKeepAdvancing() {
     hear("b", NOW);
     hear("c", NOW);

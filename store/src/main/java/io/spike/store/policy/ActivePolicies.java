@@ -75,6 +75,10 @@ public final class ActivePolicies {
       return Optional.empty();
     }
     PolicySet set = untimed.at(now);
+    // The text can have tens of kilobytes, which the cache would keep for each path.
+    if (GroupMember.isGroupMember(caller)) {
+      return set.findAllowingPolicy(caller, path, permission);
+    }
     int slot = (31 * (31 * caller.hashCode() + path.hashCode()) + permission.code()) * 0x9E3779B1 >>> 18;
     CachedDecision cached = cache.get(slot);
     if (cached != null && cached.matches(set, caller, path, permission)) {

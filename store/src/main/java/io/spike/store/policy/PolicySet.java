@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +166,14 @@ public final class PolicySet {
   /** A policy from which the caller can start access that allows the request. For reports. */
   public Optional<ActivePolicy> findOnDemandPolicy(String caller, String path, Permission permission) {
     return findPolicy(PolicyState.ON_DEMAND, caller, path, permission);
+  }
+
+  /** The policies from which the caller can start access. */
+  public List<ActivePolicy> onDemandPoliciesOf(String caller) {
+    return byName.isEmpty()
+        ? List.of()
+        : StreamSupport.stream(index().candidates(caller).spliterator(), false)
+            .filter(policy -> stateOf(policy) == PolicyState.ON_DEMAND && policy.matchesCaller(caller)).toList();
   }
 
   private Optional<ActivePolicy> findPolicy(PolicyState state, String caller, String path, Permission permission) {

@@ -10,6 +10,7 @@ import io.spike.client.SpikeException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Writes the access policies of an import to this cluster, without overwriting existing ones. Not thread-safe. */
@@ -53,7 +54,8 @@ final class PolicyImporter {
   private static boolean isSame(PolicyDetails a, PutPolicyRequest b) {
     return a.spiffeIdPattern().equals(b.spiffeIdPattern()) && a.pathPattern().equals(b.pathPattern())
         && Set.copyOf(a.permissions()).equals(Set.copyOf(b.permissions()))
-        && Set.copyOf(a.excludePatterns()).equals(Set.copyOf(b.excludePatterns()));
+        && Set.copyOf(a.excludePatterns()).equals(Set.copyOf(b.excludePatterns()))
+        && Objects.equals(a.timeLimit(), b.timeLimit());
   }
 
   private boolean put(PutPolicyRequest policy) {

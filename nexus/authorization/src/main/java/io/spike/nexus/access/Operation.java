@@ -365,7 +365,7 @@ public enum Operation {
     return switch (this) {
       case SECRET_DELETE, SECRET_DESTROY, SECRET_ID_LIST, SECRET_ID_REVOKE -> false;
       case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
-          TENANT_IMPORT, TENANT_RESTORE ->
+          TENANT_IMPORT, TENANT_RESTORE, ACCESS_START ->
         true;
       default -> targetsOneSecret || isTransit;
     };

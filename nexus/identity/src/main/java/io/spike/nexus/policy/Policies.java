@@ -100,6 +100,7 @@ public final class Policies {
           }
           PolicySet active = store.policies().activePolicies(number);
           draft.requireMayReplace(active.policy(draft.name()));
+          LimitRemoval.requireIntended(draft, active);
           PatternRule.requireWritable(call, view, active, draft);
           return new LogWriter.Authorized(number, caller);
         });
@@ -186,6 +187,7 @@ public final class Policies {
     return (view, active) -> {
       Optional<ActivePolicy> existing = active.policy(draft.name());
       draft.requireMayReplace(existing);
+      LimitRemoval.requireIntended(draft, active);
       PatternRule.requireWritable(call, view, active, draft);
       return existing.filter(policy -> policy.isNarrowedBy(text)).isPresent();
     };

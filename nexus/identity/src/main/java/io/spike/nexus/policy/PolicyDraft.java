@@ -16,7 +16,6 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.PatternMistake;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyPattern;
-import io.spike.store.policy.PolicyPeriod;
 import io.spike.store.policy.PolicyRepair;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
@@ -152,18 +151,12 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
         && after.text().form() == before.text().form() && after.reservedPaths().equals(before.reservedPaths()));
   }
 
-  /** Throws if its author may not know of the exclusions or the time limit that it would remove. */
+  /** Throws if its author may not know of the exclusions that it would remove. */
   void requireMayReplace(Optional<ActivePolicy> existing) throws Failure {
     if (excludePatterns.isEmpty() && !removeExclusions
         && existing.filter(policy -> policy.text().hasExclusions()).isPresent()) {
       throw Failure.badRequest("the stored policy has excludePatterns, which this request would remove; use a current"
           + " client, and send them again or set removeExclusions");
-    }
-    PolicyPeriod before = existing.map(policy -> policy.text().period()).orElse(PolicyPeriod.ALWAYS);
-    PolicyPeriod after = TimeLimits.toPeriod(timeLimit);
-    if (!permanent && after.until() == 0 && (before.until() != 0 || (before.isOnDemand() && !after.isOnDemand()))) {
-      throw Failure.badRequest("the stored policy gives access only" + before.describe()
-          + ", and this request would remove that limit; send it again, or write 'until: never' in a file, or set permanent in the API");
     }
   }
 }

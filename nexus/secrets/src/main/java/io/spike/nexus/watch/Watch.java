@@ -297,6 +297,16 @@ public final class Watch implements AutoCloseable {
     return hasKeys;
   }
 
+  /** Makes a resumed watch report the end of access that has expired since this time. */
+  void resumeFrom(long time) {
+    try {
+      hadAccess = call.principal().isAuthorizedByPolicies() && grantees.stream()
+          .anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, path, Permission.METADATA, () -> time));
+    } catch (SealedException _) {
+      // The watch waits for the keys, and then sends only what the caller may see.
+    }
+  }
+
   /** Rejects a watch that covers too many secrets while the response can still carry the reason. */
   void loadExpiries() throws Failure {
     try {

@@ -105,6 +105,9 @@ public final class Watches implements AutoCloseable {
         include.contains(Include.METADATA),
         expiries);
     watch.requireTenantAvailable();
+    if (from.isPresent()) {
+      watch.resumeFrom(metadata.logTime(startPosition.sequence()));
+    }
     limiter.acquire(call.principal().toString());
     try {
       watch.loadExpiries();

@@ -40,7 +40,7 @@ public final class PolicyFeature {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
     checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), domains);
     explainer = new AccessExplainer(auditing.trail, rules);
-    GrantClock clock = new GrantClock(node.raft().clusterClock(), node.raft()::knowsClusterTime, node.store().policies());
+    GrantClock clock = new GrantClock(node.raft().earlierClusterClock(), node.raft()::knowsClusterTime, node.store().policies());
     grants = new Grants(node.reader(), policies, rules, domains, new GrantReview(trail, rules), clock);
     onDemand = new OnDemandAccess(node.reader(), policies, rules, clock);
     starts = new AccessStarts(node.reader(), rules);

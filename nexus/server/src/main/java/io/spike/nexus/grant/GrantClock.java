@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 
 /**
- * The time from which a grant's duration counts. It is the cluster's, because a node whose own clock is ahead would
- * lengthen the grant. Thread-safe.
+ * The time from which a grant's duration counts. It is the cluster's, because a clock that is ahead would lengthen the
+ * grant. Thread-safe.
  */
 public record GrantClock(InstantSource clusterClock, BooleanSupplier isKnown, StoredPolicies policies) {
 

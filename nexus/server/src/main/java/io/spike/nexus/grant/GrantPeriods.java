@@ -5,6 +5,7 @@ import io.spike.api.TimeLimit;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantPolicy.Kind;
+import io.spike.nexus.policy.LimitRemoval;
 import io.spike.nexus.policy.TimeLimits;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PolicyPeriod;
@@ -60,14 +61,9 @@ record GrantPeriods(List<GrantPolicy> others) {
             + " not change that; run 'spike access revoke' first");
       }
     }
-    boolean widens = replaced.filter(grant -> grant.policy().covers(policy.text())).isEmpty();
-    if (saysPermanent || period.until() != 0 || !widens) {
-      return Optional.empty();
-    }
-    // Standing access removes the limit of any other grant, and access on demand only that of its predecessor.
-    return (period.isOnDemand() ? replaced.filter(grant -> grant.period().until() != 0) : others.stream().findFirst())
-        .map(grant -> "the subject has a grant there only" + grant.period().describe() + ", and this one would not end;"
-            + " give it an end, or confirm that with '--until never' ('until: never' in a file)");
+    return saysPermanent
+        ? Optional.empty()
+        : LimitRemoval.find(policy, replaced.map(GrantPolicy::policy), others.stream().map(GrantPolicy::policy).toList());
   }
 
   /** The grants whose ends would only mislead once this permanent one is stored. */

@@ -4,6 +4,7 @@ import io.spike.api.AccessPathRequest;
 import io.spike.api.ErrorCode;
 import io.spike.api.OnDemandGrantsResponse;
 import io.spike.api.OnDemandGrantsResponse.OnDemandGrant;
+import io.spike.api.Reason;
 import io.spike.api.StartAccessRequest;
 import io.spike.api.StartAccessResponse;
 import io.spike.api.text.GoDuration;
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public record OnDemandAccess(LogReader reader, Policies policies, AccessRules rules, GrantClock clock) {
+
+  private static final long MIN_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** An on-demand grant of the caller, among the policies that store it. */
   private record Offer(int tenant, PolicySet set, GrantPolicy grant) {
@@ -95,6 +98,11 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
     if (earlier.filter(policy -> rules.store().policies().isWrittenBy(offer.tenant, policy, call.requestId()))
         .isPresent()) {
       return new Result<>(describe(offer, earlier.get().text()), chosen.position());
+    }
+    call.requireTenantAccess(Objects.requireNonNull(rules.store().state().tenants().get(offer.tenant)));
+    // Each start is a permanent entry that changes permissions, and its author may be a mere reader.
+    if (earlier.filter(policy -> rules.store().policies().now() - policy.updated() < MIN_INTERVAL_NANOS).isPresent()) {
+      throw Failure.notReady(Reason.OVERLOADED, "you started this access less than a second ago; retry");
     }
     PolicyText text = startedText(call.principal(), offer, request);
     LogPosition position = policies.putStarted(call, offer.tenant, offer.grant.policy(), name, text,
@@ -152,10 +160,7 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
     List<Offer> offers = new ArrayList<>();
     for (int tenant : findTenants(caller, view, path)) {
       PolicySet set = view.policySet(tenant);
-      set.all().stream()
-          .filter(policy -> set.stateOf(policy) == PolicyState.ON_DEMAND
-              && grantees.stream().anyMatch(policy::matchesCaller))
-          .flatMap(policy -> GrantPolicy.of(policy).stream())
+      grantees.stream().flatMap(grantee -> set.onDemandPoliciesOf(grantee).stream()).flatMap(policy -> GrantPolicy.of(policy).stream())
           .filter(grant -> grant.target().overlaps(path) && isUsable(evaluator, caller, set, grant))
           .forEach(grant -> offers.add(new Offer(tenant, set, grant)));
     }
@@ -170,7 +175,9 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
 
   private Set<Integer> findTenants(Principal caller, ReadView view, GrantTarget path) {
     if (path.equals(GrantTarget.root("")) && caller.restrictedTenant().isEmpty()) {
-      return new TreeSet<>(view.state().tenants().keySet());
+      // Another tenant's missing keys must not fail the list for everyone.
+      return view.state().tenants().keySet().stream().filter(rules.store().keys()::isTenantLoaded)
+          .collect(Collectors.toCollection(TreeSet::new));
     }
     Set<Integer> tenants = new TreeSet<>(Set.of(0));
     view.tenantNumber(caller.restrictedTenant().isEmpty() ? path.tenant() : caller.restrictedTenant())

@@ -6,6 +6,7 @@ import io.spike.api.GrantAccessResponse;
 import io.spike.api.Issuer;
 import io.spike.api.ListAccessRequest;
 import io.spike.api.PreviewGrantRequest;
+import io.spike.api.PutPolicyRequest;
 import io.spike.api.access.AccessLevel;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.PolicyEndpoints;
@@ -103,7 +104,9 @@ public final class GrantKind implements ObjectKind {
           + (preview.previousLevel().isEmpty() ? "" : "; was " + preview.previousLevel()));
       preview.notes().forEach(note -> notices.accept(grant.title() + ": " + note));
     }
-    return ConfigObject.of(Kinds.POLICY, PolicyKind.values(preview.tenant(), preview.policy()), grant.location());
+    // The preview has checked the stored limits. Those that this plan writes first must not stop the policy.
+    PutPolicyRequest policy = preview.policy().withTimeLimit(preview.policy().timeLimit(), true);
+    return ConfigObject.of(Kinds.POLICY, PolicyKind.values(preview.tenant(), policy), grant.location());
   }
 
   /** Replaces each policy with its grant, if that would yield the same policy in a new cluster with the same issuers. */

@@ -59,7 +59,7 @@ public record DerivedKeyGrants(LogReader reader, AccessRules rules, MetadataRead
         obstacle = "its secret has no current version";
       } else if (!isOwner(secret, path, key)) {
         obstacle = "this rule no longer manages it";
-      } else if (isGrantedToAuthor(access, stored, AccessRequest.read(destination))) {
+      } else if (isGrantedToAuthor(access.countingOnDemand(), stored, AccessRequest.read(destination))) {
         // A takeover would deliver the new password to the author.
         obstacle = "its author may no longer derive it, but can still read it";
       }
