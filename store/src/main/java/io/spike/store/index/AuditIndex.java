@@ -78,6 +78,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private final PolicyOwners owners;
   private final UnindexedTenants skippedTenants;
   private final IndexPurger purger;
+  private final IdentityDirectory identities = new IdentityDirectory();
   private volatile long position;
   private volatile int rebuildCount;
   /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
@@ -155,6 +156,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
     rows.clear();
     skippedTenants.clear();
+    identities.clear();
     positionLogTime = 0;
   }
 
@@ -249,6 +251,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
       }
       batch.write(skippedTenants.markUnindexed(tenant, from));
     }
+    identities.forget(tenant);
     rows.write(List.of(skippedTenants.markIndexed(tenant)));
   }
 
@@ -284,6 +287,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
     long target = log.storage().packedUpTo();
     byte[] stored = rows.get(PACKED_KEY);
     packedUpTo = stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+    if (packedUpTo < target && position < target) {
+      // Some records go to the summary without passing through the index.
+      identities.clear();
+    }
     while (packedUpTo < target) {
       long last = packedUpTo >= position ? target : Math.min(target, packedUpTo + BATCH_SIZE);
       Set<Integer> withoutKeys = new HashSet<>();
@@ -310,6 +317,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
           .forEach(sequence -> remove(sequence, unsealedState, names));
     } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
       purger.eraseTenant(erased.tenant());
+      identities.forget(erased.tenant());
     } else if (entry.entry().event() instanceof LogCompacted step && step.step() == CompactionStep.PURGE) {
       rows.write(List.of(purger.deletionMarker()));
     }
@@ -325,6 +333,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
       IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
       deletions.remove(entryRecords, /* summarized= */ false, record -> blindedRequestId(record, header, keys.get()));
       deletions.write(purger.deletionMarker());
+      // An older record, under another name, can now be an identity's newest.
+      identities.forget(header.tenant());
     }
   }
 
@@ -349,6 +359,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     batch.write(
         new IndexDatabase.Row(POSITION_KEY, ByteBuffer.allocate(4 + 8 + 8).putInt(FORMAT).putLong(last.sequence())
             .putLong(last.logTime()).array()));
+    batch.addTo(identities);
     positionLogTime = last.logTime();
     synchronized (this) {
       position = last.sequence();
@@ -393,7 +404,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
    * A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed.
    */
   public IndexReader newReader() {
-    return new IndexReader(rows, auditLog, unsealed.get(), owners, skippedTenants.tenants());
+    return new IndexReader(rows, auditLog, unsealed.get(), owners, skippedTenants.tenants(), identities);
   }
 
   /** Approximate bytes on disk. */

@@ -31,6 +31,7 @@ final class IndexBatch {
   private final List<IndexDatabase.Row> rows = new ArrayList<>();
   private final Map<ByteBuffer, Totals> totals = new HashMap<>();
   private final Map<TenantKeys, RowCipher> ciphers = new IdentityHashMap<>();
+  private final Map<TenantKeys, List<IndexedRecord>> addedRecords = new IdentityHashMap<>();
 
   IndexBatch(IndexDatabase index, IndexNameBlinder names, TenantNames tenants) {
     this.tenants = tenants;
@@ -51,6 +52,7 @@ final class IndexBatch {
    */
   void add(List<IndexedRecord> entryRecords, TenantKeys keys, Function<IndexedRecord, BlindedName> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::indexRowCipher);
+    addedRecords.computeIfAbsent(keys, _ -> new ArrayList<>()).addAll(entryRecords);
     Map<ByteBuffer, List<IndexedRecord>> blocks = new HashMap<>();
     Map<ByteBuffer, List<IndexedRecord>> secondaryIndexRows = new HashMap<>();
     Map<ByteBuffer, List<SharedRequestRows.Item>> sharedRequestRows = new HashMap<>();
@@ -203,5 +205,17 @@ final class IndexBatch {
     // Writing in key order is several times faster.
     rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
     index.write(rows);
+  }
+
+  /** Call after {@link #write}. */
+  void addTo(IdentityDirectory directory) {
+    addedRecords.forEach((keys, records) -> {
+      try {
+        records.forEach(record -> directory.add(record, names, keys));
+      } catch (IllegalStateException _) {
+        // The keys were wiped meanwhile. The rows are written, so the batch must not fail and be repeated.
+        directory.forget(records.getFirst().tenant());
+      }
+    });
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.store.crypto.TenantKeys;
 import io.spike.store.history.AuditLog;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +44,18 @@ public final class IndexReader {
   private final IndexScanner index;
   private final SegmentRecords segments;
   private final Summary summary;
+  private final IdentityDirectory directory;
+  /** A tenant's only identities in a {@linkplain #narrowedTo narrowed} reader; null for all. */
+  private final @Nullable IntFunction<Stream<String>> onlyIds;
   /** Tenants whose records were unavailable when the query began. */
   private final Set<Integer> unavailableTenants;
   private @Nullable Set<Integer> unsummarizedTenants;
   private boolean hasEstimatedUses;
 
   IndexReader(IndexDatabase rows, AuditLog auditLog, UnsealedState unsealedState, AuditIndex.PolicyOwners owners,
-      Set<Integer> unindexedTenants) {
+      Set<Integer> unindexedTenants, IdentityDirectory directory) {
+    this.directory = directory;
+    this.onlyIds = null;
     this.log = auditLog.log();
     this.unsealedState = unsealedState;
     Set<Integer> tenants = log.state().tenants().keySet();
@@ -57,6 +65,22 @@ public final class IndexReader {
     this.index = new IndexScanner(rows, unsealedState, tenants);
     this.segments = new SegmentRecords(auditLog, unsealedState, owners);
     this.summary = new Summary(log, unsealedState);
+  }
+
+  private IndexReader(IndexReader base, IntFunction<Stream<String>> onlyIds) {
+    this.directory = base.directory;
+    this.onlyIds = onlyIds;
+    this.log = base.log;
+    this.unsealedState = base.unsealedState;
+    this.unavailableTenants = base.unavailableTenants;
+    this.index = base.index;
+    this.segments = base.segments;
+    this.summary = base.summary;
+  }
+
+  /** A reader for which all identities of a tenant, in {@link #newestRecordPerCredential}, are only these. */
+  public IndexReader narrowedTo(IntFunction<Stream<String>> idsOfTenant) {
+    return new IndexReader(this, idsOfTenant);
   }
 
   /**
@@ -309,6 +333,71 @@ public final class IndexReader {
    * @param actor the only identity to look up; empty for all
    */
   public List<IndexedRecord> newestRecordPerCredential(int tenant, String actor) {
+    if (actor.isEmpty() && onlyIds != null) {
+      return onlyIds.apply(tenant).filter(id -> !id.isEmpty())
+          .flatMap(id -> newestRecordPerCredential(tenant, id).stream())
+          .sorted(Comparator.comparing(IndexedRecord::position, IndexedRecord.Position.NEWEST_FIRST)).toList();
+    }
+    return readNewestPerCredential(tenant, actor);
+  }
+
+  /**
+   * At least the identities of a tenant whose SPIFFE ID, or whose subject in a {@linkplain #newestRecordPerCredential newest record},
+   * equals a name in any letter case. Only a node's first call reads the other identities.
+   */
+  public Stream<String> idsNamed(int tenant, String name) {
+    return lookUp(tenant, source -> directory.findByName(tenant, name, index.names(), source));
+  }
+
+  /**
+   * The same for the members of a group.
+   *
+   * @param groupsOf the groups in an ID's current {@link RecordKind#GROUPS} record of this tenant
+   */
+  public Stream<String> idsInGroup(int tenant, String group, Function<String, List<String>> groupsOf) {
+    return lookUp(tenant, source -> directory.findByGroup(tenant, group, groupsOf, index.names(), source));
+  }
+
+  private Stream<String> lookUp(int tenant, Function<IdentityDirectory.Source, Stream<String>> query) {
+    Stream<String> ids = unsealedState.keys().of(tenant).map(keys -> query.apply(new TenantIdentities(tenant, keys)))
+        .orElseGet(Stream::empty);
+    if (isUnavailable(tenant)) {
+      // What was loaded may be incomplete.
+      directory.forget(tenant);
+    }
+    return ids;
+  }
+
+  private final class TenantIdentities implements IdentityDirectory.Source {
+
+    private final int tenant;
+    private final TenantKeys keys;
+
+    TenantIdentities(int tenant, TenantKeys keys) {
+      this.tenant = tenant;
+      this.keys = keys;
+    }
+
+    @Override
+    public List<IndexedRecord> readAll() {
+      return readNewestPerCredential(tenant, "");
+    }
+
+    @Override
+    public Stream<String> readId(IdentityDirectory.Actor actor) {
+      return Stream
+          .concat(index.identities(tenant, actor.inIndex()).stream(),
+              summary.identities(tenant, actor.inSummary()).stream())
+          .map(each -> each.newestRecord().access().actor()).distinct();
+    }
+
+    @Override
+    public IdentityDirectory.Actor blind(String id) {
+      return IdentityDirectory.Actor.of(id, index.names(), keys);
+    }
+  }
+
+  private List<IndexedRecord> readNewestPerCredential(int tenant, String actor) {
     Map<List<String>, IndexedRecord> newest = new LinkedHashMap<>();
     newestFirst(index.newestRecordPerCredential(tenant, actor), summary.identities(tenant, actor).stream()).stream()
         .filter(record -> actor.isEmpty() || record.access().actor().equals(actor))

@@ -385,6 +385,15 @@ final class IndexScanner {
     return nodes;
   }
 
+  IndexNameBlinder names() {
+    return names;
+  }
+
+  /** The records of one blinded actor in a tenant, summed up by credential. */
+  List<SecretUseSummary> identities(int tenant, long actor) {
+    return uses(Totals.identityKey(tenant, actor), _ -> Optional.empty());
+  }
+
   /** See {@link IndexReader#newestRecordPerCredential}. */
   List<IndexedRecord> newestRecordPerCredential(int tenant, String actor) {
     byte[] prefix = actor.isEmpty()

@@ -85,6 +85,10 @@ public final class Summary {
             .orElse(List.of());
   }
 
+  List<SecretUseSummary> identities(int tenant, BlindedName actor) {
+    return read(SegmentKeys.summary(SummaryTable.IDENTITIES.code(), tenant, actor));
+  }
+
   /** A request is recorded in the system tenant if its own lost its keys at that moment. */
   List<SecretUseSummary> usesOf(String path) {
     if (isEmpty()) {

@@ -95,6 +95,21 @@ class CompactorTest {
   }
 
   @Test
+  void identitiesAreFoundByNameBeforeAndAfterPacking() throws Exception {
+    c.read("ann");
+    c.compact();
+    c.read("Ann");
+    assertThat(c.reader().idsNamed(c.acme, "ANN")).containsExactlyInAnyOrder("ann", "Ann");
+    assertThat(c.reader().idsInGroup(c.acme, "OPS", id -> List.of(id.equals("ann") ? "ops" : "dev")))
+        .containsExactly("ann");
+    c.flush(c.readIn(c.acme, "bob", 0));
+    assertThat(c.reader().idsNamed(c.acme, "Bob")).containsExactly("bob");
+    c.compact();
+    assertThat(c.reader().idsNamed(c.acme, "Bob")).containsExactly("bob");
+    assertThat(c.reader().idsNamed(c.globex, "bob")).isEmpty();
+  }
+
+  @Test
   void idleLogDoesNotGrow() throws Exception {
     c.read("ann");
     c.compact();
