@@ -297,6 +297,13 @@ test("one dialog compares folders and promotes chosen keys", async () => {
   await button(page, "Copy 1 key").click();
   await page.getByText("since the comparison").waitFor();
   assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
+
+  await awaitRow(page, "jobs DEBUG differs differs source 1, destination 2");
+  await put(`${FOLDER}staging/jobs`, '{"DEBUG":"swapped"}');
+  await page.getByLabel("Replace DEBUG").check();
+  await button(page, "Copy 1 key").click();
+  await page.getByText(`${FOLDER}staging/jobs since the comparison`).waitFor();
+  assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
   await button(page, "Close").click();
 });
 

@@ -21,6 +21,7 @@ export async function copyKeys({ from, to, destination }: Pair, keys: string[]):
   const { currentVersion, secret } = existing;
   if (currentVersion !== (to?.version ?? 0)) throw changedError(destination);
   const source = await api.readIgnoringValidity(from.path);
+  // The dialog then shows the new version, which can be reviewed in turn.
   if (source.secret.version !== from.version) throw changedError(from.path);
   const { attributes, revision } = secret;
   const isBound = source.secret.attributes.type === "workload";

@@ -18,7 +18,8 @@ export type GrantResult = Schema["GrantAccessResponse"] & { level: Level };
 /** The levels of AccessLevel.java that apply to secrets. */
 const LEVELS: [Level, string][] = [
   ["reader", "Read and list"],
-  ["editor", "Also change, delete and undelete, but not destroy"],
+  ["proposer", "Only write new versions, for someone else to review and promote"],
+  ["editor", "Read, list, change, delete and undelete, but not destroy"],
   ["owner", "Also configure and permanently destroy"],
   ["rotator", "Also carry out rotations; for the rotation controller"],
 ];

@@ -55,8 +55,8 @@ function CompareDialog({ source, onClose }: { source: string; onClose(): void })
         <button type="submit">Compare</button>
       </Form>
       <p class="muted">
-        No value is shown. If you compare values or copy keys, the audit log records a read of both secrets, and
-        incidents count you as knowing them.
+        Only the versions in the table are copied. No value is shown. If you compare values or copy keys, the audit log
+        records a read of both secrets, and incidents count you as knowing them.
       </p>
       {request && <Result key={request.attempt} source={source} fields={request.fields} />}
       <div class="row">
@@ -98,7 +98,8 @@ async function copyRows(rows: KeyRow[], report: (line: string) => void): Promise
     const keys = rows.filter((row) => row.pair === pair).flatMap((row) => row.key ?? []);
     try {
       const { warning } = await copyKeys(pair, keys);
-      report(`Copied ${keys.join(", ")} to ${pair.destination}.${warning ? ` Warning: ${warning}.` : ""}`);
+      const copied = `Copied ${keys.join(", ")} of version ${pair.from?.version} to ${pair.destination}.`;
+      report(warning ? `${copied} Warning: ${warning}.` : copied);
     } catch (error) {
       throw new Error(`copying stopped at ${pair.destination}: ${(error as Error).message}`);
     }
@@ -146,6 +147,11 @@ function Differences(props: Comparison & { busy: boolean; onCopy(rows: KeyRow[])
           Key: ({ key }) => (key === undefined ? "Whole secret" : <code>{showSpaces(key)}</code>),
           [`From ${showSpaces(source)}`]: (row: KeyRow) => <Side row={row} side={0} />,
           [`To ${showSpaces(destination)}`]: (row: KeyRow) => <Side row={row} side={1} />,
+          Versions: ({ pair: { from, to } }) => (
+            <span class="nowrap">
+              source {from?.version || "none"}, destination {to?.version || "none"}
+            </span>
+          ),
           Copy: choice,
         }}
       />

@@ -10,4 +10,4 @@ package io.spike.api;
  */
 @Json
 public record GrantAccessRequest(String subject, String path,
-    @JsonField(oneOf = {"reader", "editor", "encrypter", "user", "owner", "rotator"}) String level) {}
+    @JsonField(oneOf = {"reader", "proposer", "editor", "encrypter", "user", "owner", "rotator"}) String level) {}

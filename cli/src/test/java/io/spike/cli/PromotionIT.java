@@ -49,13 +49,13 @@ class PromotionIT {
     put("prod-eu/web", "{'OTHER':'o'}");
 
     assertThat(admin("secret diff -r @/staging @/prod", ExitCode.CHANGES).replaceAll(" {2,}", "|")).isEqualTo("""
-        SECRET|KEY|@/staging/|@/prod/
-        empty|(whole secret)|missing|present
-        jobs|QUEUE|present|missing
-        web|DB|differs|differs
-        web|FLAG|present|missing
-        web|STRIPE|missing|present
-        web|env|differs in line 2|differs in line 2
+        SECRET|KEY|@/staging/|@/prod/|VERSIONS
+        empty|(whole secret)|missing|present|-, 1
+        jobs|QUEUE|present|missing|1, -
+        web|DB|differs|differs|1, 1
+        web|FLAG|present|missing|1, 1
+        web|STRIPE|missing|present|1, 1
+        web|env|differs in line 2|differs in line 2|1, 1
         """);
     assertThat(admin("secret diff -r @/staging @/prod -f json", ExitCode.CHANGES)).contains("\"complete\": true")
         .doesNotContain("hunter");
@@ -65,6 +65,52 @@ class PromotionIT {
     admin("secret diff -r @/prod @/prod/eu", ExitCode.USAGE);
     admin("secret diff -r @/staging @/prod --show-values", ExitCode.USAGE);
     admin("secret diff @/staging/web @/prod/web --keys-only", ExitCode.USAGE);
+  }
+
+  @Test
+  void diffNamesVersionsThatAreEqual() {
+    put("a/web", "{'k':'0'}");
+    put("a/web", "{'k':'1'}");
+    put("b/web", "{'k':'1'}");
+    assertThat(admin("secret diff @/a/web @/b/web", ExitCode.OK))
+        .contains("@/a/web (version 2) and @/b/web (version 1)");
+    assertThat(admin("secret diff -r @/a @/b -f json", ExitCode.OK).replaceAll("\\s", ""))
+        .contains("\"versions\":[{\"secret\":\"web\",\"from\":2,\"to\":1}]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --key k"})
+  void copyPromotesOnlyReviewedVersion(String keys) {
+    put("prod/web", "{'k':'old'}");
+    admin("secret metadata put @/prod/web --label env=production", ExitCode.OK);
+    admin("access grant " + userId + " @/proposals/ --as proposer", ExitCode.OK);
+    user("secret put @/proposals/web k=reviewed", ExitCode.OK);
+    user("secret put @/proposals/web k=swapped", ExitCode.OK);
+    String copy = "secret copy @/proposals/web @/prod/web" + keys;
+
+    admin(copy + " --version 1", ExitCode.CONFLICT);
+    admin(copy + " --version 1 --cas 0 --overwrite", ExitCode.CONFLICT);
+    admin(copy + " --version 0 --overwrite", ExitCode.USAGE);
+    admin("secret copy -r @/proposals @/prod --version 1 --overwrite" + keys, ExitCode.USAGE);
+    assertThat(admin(copy + " --version 1 --cas 1", ExitCode.OK)).contains("(version 1) ->", "newer version, 2");
+    assertThat(stored("prod/web")).isEqualTo("{'k':'reviewed'}");
+    assertThat(admin("secret metadata get @/prod/web", ExitCode.OK)).contains("production");
+
+    assertThat(admin(copy + " --version 2 --cas 1 --overwrite", ExitCode.CONFLICT)).contains("is at version 2");
+    admin("secret delete @/proposals/web -v 2", ExitCode.OK);
+    admin(copy + " --version 2 --cas 2", ExitCode.NOT_FOUND);
+    for (int i = 0; i < 10; i++)
+      put("proposals/web", "{'k':'flood'}");
+    admin(copy + " --version 1 --cas 2", ExitCode.NOT_FOUND);
+    admin("secret copy @/proposals/web @/prod/new --version 1 --dry-run" + keys, ExitCode.NOT_FOUND);
+    assertThat(stored("prod/web")).isEqualTo("{'k':'reviewed'}");
+  }
+
+  @Test
+  void copyOfVersionKeepsWorkloadBinding() {
+    admin("secret put @/a k=1 --type workload --spiffe-id " + userId, ExitCode.OK);
+    assertThat(admin("secret copy @/a @/open --version 1", ExitCode.USAGE)).contains("bind that to the same");
+    admin("secret get @/open", ExitCode.NOT_FOUND);
   }
 
   @Test

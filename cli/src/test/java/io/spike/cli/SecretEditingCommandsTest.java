@@ -379,7 +379,8 @@ class SecretEditingCommandsTest {
     assertThat(shell.run("secret diff b c -f json").out()).contains("\"removed\"").doesNotContain("s1", "s2", "s3");
     assertThat(shell.run("secret diff b c --show-values").out()).endsWith("+ new: null\n- port: \"5\"\n+ port: 5\n");
     nexus.readModes.clear();
-    assertThat(shell.run("secret diff b --as-of 1.7")).isEqualTo(new Shell.Result(0, "", ""));
+    assertThat(shell.run("secret diff b --as-of 1.7"))
+        .isEqualTo(new Shell.Result(0, "", "spike: no differences between b (version 1) and b (version 1)\n"));
     assertThat(nexus.readModes).extracting(mode -> mode.split(" ", -1)[0]).containsExactly("null", "1.7");
   }
 

@@ -11,6 +11,7 @@ public enum AccessLevel {
 
   READER("read and list", List.of("read", "list"), List.of()),
 
+  PROPOSER("write new versions, but not read, list or delete", List.of("put"), List.of()),
   EDITOR("read, change, delete and undelete, but not destroy", List.of("read", "list", "put", "delete", "undelete"),
       List.of()),
 

@@ -38,7 +38,8 @@ final class AccessGrant extends ClusterVerb {
 
                         LEVEL is one of:
                           reader     read and list; for applications and the sync controller
-                          editor     also change, delete and undo, but not destroy
+                          proposer   only write new versions, for someone else to review and promote
+                          editor     read, list, change, delete and undo, but not destroy
                           owner      also destroy, and change settings; for 'spike apply' and Terraform. Manages a transit key
                           rotator    also report rotations; for the rotation controller
                           encrypter  encrypt with a transit key

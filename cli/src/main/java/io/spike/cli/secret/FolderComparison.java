@@ -39,13 +39,19 @@ record FolderComparison(SpikeClient client, FolderKeys from, FolderKeys to, bool
   /** @param key null if a secret that has no visible keys is missing from the other folder */
   record KeyDifference(String secret, @Nullable String key, Side from, Side to) {}
 
-  /** @param gaps what could not be compared, and why */
-  record Findings(int secrets, List<KeyDifference> differences, List<String> gaps) {}
+  /** The versions of one secret in both folders; 0 if it is missing or its keys are hidden. */
+  record Versions(long from, long to) {}
+
+  /**
+   * @param secrets by their paths inside the folders
+   * @param gaps what could not be compared, and why
+   */
+  record Findings(SortedMap<String, Versions> secrets, List<KeyDifference> differences, List<String> gaps) {}
 
   Findings run() throws CommandException {
     Set<String> names = new TreeSet<>(from.secrets().keySet());
     names.addAll(to.secrets().keySet());
-    Findings findings = new Findings(names.size(), new ArrayList<>(), new ArrayList<>());
+    Findings findings = new Findings(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
     for (FolderKeys folder : List.of(from, to)) {
       if (!folder.isComplete())
         findings.gaps.add(folder.prefix() + " may have secrets that you may not list");
@@ -59,6 +65,7 @@ record FolderComparison(SpikeClient client, FolderKeys from, FolderKeys to, bool
   private void compare(String name, Findings findings) throws CommandException {
     SecretKeys left = from.secrets().get(name);
     SecretKeys right = to.secrets().get(name);
+    findings.secrets.put(name, new Versions(left == null ? 0 : left.version(), right == null ? 0 : right.version()));
     Stream.concat(Stream.ofNullable(left), Stream.ofNullable(right)).filter(SecretKeys::newestDeleted)
         .forEach(secret -> findings.gaps.add(
             "the newest version of " + secret.path() + " is deleted, so version " + secret.version()

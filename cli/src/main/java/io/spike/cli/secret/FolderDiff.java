@@ -39,7 +39,7 @@ record FolderDiff(String from, String to, boolean comparesValues, Format format,
   public int run(SpikeClient client) throws CommandException {
     Findings findings = new FolderComparison(client, FolderKeys.list(client, from, "comparing", console),
         FolderKeys.list(client, to, "comparing", console), comparesValues).run();
-    if (findings.secrets() == 0)
+    if (findings.secrets().isEmpty())
       throw new CommandException(ExitCode.NOT_FOUND, "No secrets that you may list were found under " + from + " or "
           + to + ". To compare two secrets, omit -r.");
     new Renderer(console.out(), format).print(document(findings), () -> print(findings));
@@ -55,28 +55,36 @@ record FolderDiff(String from, String to, boolean comparesValues, Format format,
         .map(each -> new Fields().add("secret", each.secret()).add("key", each.key()).add("from", state(each.from()))
             .add("to", state(each.to())).add("fromLines", each.from().lines()).add("toLines", each.to().lines()))
         .toList();
+    List<Fields> versions = findings.secrets().entrySet().stream().map(each -> new Fields()
+        .add("secret", each.getKey()).add("from", each.getValue().from()).add("to", each.getValue().to())).toList();
     return new Fields().add("from", from).add("to", to).add("keysOnly", !comparesValues)
-        .add("complete", findings.gaps().isEmpty()).add("differences", differences).add("notCompared", findings.gaps());
+        .add("complete", findings.gaps().isEmpty()).add("differences", differences).add("notCompared", findings.gaps())
+        .add("versions", versions);
   }
 
   private void print(Findings findings) {
     if (!findings.differences().isEmpty()) {
-      Table table = new Table("SECRET", "KEY", Printable.line(from), Printable.line(to));
+      Table table = new Table("SECRET", "KEY", Printable.line(from), Printable.line(to), "VERSIONS");
       findings.differences().forEach(each -> table.row(each.secret(),
-          Objects.requireNonNullElse(each.key(), "(whole secret)"), describe(each.from()), describe(each.to())));
+          Objects.requireNonNullElse(each.key(), "(whole secret)"), describe(each.from()), describe(each.to()),
+          describe(Objects.requireNonNull(findings.secrets().get(each.secret())))));
       table.print(console.out());
     }
     if (!findings.gaps().isEmpty())
       console.out().println("The comparison is incomplete.");
     else if (findings.differences().isEmpty())
       console.out().println("Both folders have the same " + (comparesValues ? "keys and values" : "keys") + " in "
-          + FolderOperations.formatSecretCount(findings.secrets()) + ".");
+          + FolderOperations.formatSecretCount(findings.secrets().size()) + ".");
     if (!comparesValues)
       console.out().println("Values were not compared.");
   }
 
   private static String state(Side side) {
     return side.state().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String describe(FolderComparison.Versions versions) {
+    return (versions.from() == 0 ? "-" : versions.from()) + ", " + (versions.to() == 0 ? "-" : versions.to());
   }
 
   private static String describe(Side side) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code spike secret copy --key}. Every destination is checked before the first write. */
-record KeyCopy(ParsedArguments parsed, Console console) {
+record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console console) {
 
   static final String KEY = "--key";
 
@@ -22,7 +22,7 @@ record KeyCopy(ParsedArguments parsed, Console console) {
   }
 
   int copySecret(SpikeClient client, String source, String destination) throws CommandException {
-    try (KeyCopyPlan plan = KeyCopyPlan.plan(client, source, destination, keys())) {
+    try (KeyCopyPlan plan = KeyCopyPlan.plan(client, source, destination, reviewed, keys())) {
       execute(client, List.of(plan));
     }
     return ExitCode.OK;
@@ -49,7 +49,7 @@ record KeyCopy(ParsedArguments parsed, Console console) {
     try {
       for (Map.Entry<String, List<String>> source : keysBySource.entrySet()) {
         plans.add(KeyCopyPlan.plan(client, source.getKey(), SecretCopy.destination("copy", source.getKey(), from, to),
-            source.getValue()));
+            reviewed, source.getValue()));
       }
       execute(client, plans);
     } finally {
@@ -61,7 +61,7 @@ record KeyCopy(ParsedArguments parsed, Console console) {
   private void execute(SpikeClient client, List<KeyCopyPlan> plans) throws CommandException {
     List<String> conflicts = plans.stream().filter(plan -> !plan.replaced().isEmpty())
         .map(plan -> plan.destination() + ": " + String.join(", ", plan.replaced())).toList();
-    if (!conflicts.isEmpty() && !parsed.has(SecretCopy.OVERWRITE))
+    if (!conflicts.isEmpty() && !parsed.has(SecretCopy.OVERWRITE) && reviewed.destination().isEmpty())
       throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: these keys exist with other values. Use "
           + SecretCopy.OVERWRITE + " to replace them; all other keys are kept.", conflicts);
     ManagedKeys.confirm(parsed, console, plans.stream().flatMap(plan -> plan.managedKeyWarning().stream()).toList());
@@ -79,6 +79,7 @@ record KeyCopy(ParsedArguments parsed, Console console) {
       }
       console.out().println(describe(plan, isDryRun));
       console.flush();
+      reviewed.reportNewerVersion(console, plan.source(), plan.sourceMetadata());
       if (!warning.isEmpty())
         console.notice(plan.destination() + ": " + warning);
       if (!isDryRun && !plan.changed().isEmpty())
@@ -87,8 +88,8 @@ record KeyCopy(ParsedArguments parsed, Console console) {
     undo.print(written);
   }
 
-  private static String describe(KeyCopyPlan plan, boolean isDryRun) {
-    String paths = plan.source() + " -> " + plan.destination();
+  private String describe(KeyCopyPlan plan, boolean isDryRun) {
+    String paths = reviewed.describeSource(plan.source()) + " -> " + plan.destination();
     if (plan.changed().isEmpty())
       return (isDryRun ? "would skip " : "skipped ") + paths + " (the keys are already identical)";
     return (isDryRun ? "would copy " : "copied ") + String.join(", ", plan.changed()) + ": " + paths

@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.ReadMetadataResponse;
+import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
 import io.spike.api.WriteJsonRequest;
@@ -31,25 +32,29 @@ import java.util.stream.Collectors;
  * @param isBound whether the source is a workload secret
  * @param values of the destination's next version
  */
-record KeyCopyPlan(String source, String destination, ReadMetadataResponse destinationMetadata, List<String> changed,
-    List<String> replaced, boolean isBound, RawJson values) implements AutoCloseable {
+record KeyCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
+    ReadMetadataResponse destinationMetadata, List<String> changed, List<String> replaced, boolean isBound,
+    RawJson values) implements AutoCloseable {
 
   /** Reads both secrets, and changes nothing. */
-  static KeyCopyPlan plan(SpikeClient client, String source, String destination, List<String> keys)
-      throws CommandException {
+  static KeyCopyPlan plan(SpikeClient client, String source, String destination, ReviewedVersions reviewed,
+      List<String> keys) throws CommandException {
     ReadMetadataResponse metadata = CurrentSecret.metadata(client, destination);
+    reviewed.requireDestination(destination, metadata);
     CurrentSecret.requireWritable(destination, metadata.secret());
     if (CurrentSecret.hasOnlyOlderVersions(client, destination, metadata))
       throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: only an older version of " + destination
           + " is live, so it is unclear which keys to keep. First run 'spike secret undelete', 'spike secret rollback'"
           + " or 'spike secret delete --all' on it.");
-    try (CurrentSecret from = CurrentSecret.read(client, source)
-        .orElseThrow(() -> SecretCopyPlan.noVersionError(source))) {
-      CurrentSecret.requireNoFallback(source, CurrentSecret.metadata(client, source));
-      Map<String, RawJson> available = from.data().members();
-      requireKeys(source, keys, available.keySet());
-      boolean isBound = from.info().attributes().type() == SecretType.WORKLOAD;
-      if (isBound && !metadata.secret().attributes().hasConsumerOf(from.info().attributes()))
+    ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
+    try (TypedSecret from = SecretCopyPlan.readVersion(client, source, sourceMetadata,
+        reviewed.selectSource(source, sourceMetadata))) {
+      Map<String, RawJson> available = from.members();
+      requireKeys(reviewed.describeSource(source), keys, available.keySet());
+      // Read after the values, because the source may have been bound to a workload meanwhile.
+      SecretAttributes attributes = CurrentSecret.metadata(client, source).secret().attributes();
+      boolean isBound = attributes.type() == SecretType.WORKLOAD;
+      if (isBound && !metadata.secret().attributes().hasConsumerOf(attributes))
         throw CommandException.usage(source + " is a workload secret, and other workloads could read its keys at "
             + destination + "; bind that to the same SPIFFE ID first with 'spike secret metadata put'.");
       try (TypedSecret to = metadata.currentVersion() == 0
@@ -64,7 +69,7 @@ record KeyCopyPlan(String source, String destination, ReadMetadataResponse desti
           if (old == null || !old.isEquivalent(value))
             changed.add(key);
         }
-        return new KeyCopyPlan(source, destination, metadata, changed,
+        return new KeyCopyPlan(source, destination, sourceMetadata, metadata, changed,
             changed.stream().filter(existing::containsKey).toList(), isBound, RawJson.of(RawJson.object(merged)));
       }
     }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 final class SecretArguments {
 
   private static final String VERSIONS = "--versions";
-  private static final String CAS = "--cas";
+  static final String CAS = "--cas";
 
   private SecretArguments() {}
 

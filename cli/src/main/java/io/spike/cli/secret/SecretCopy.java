@@ -50,17 +50,21 @@ public final class SecretCopy extends ClusterVerb {
             "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
             "A move is not a rotation: values that were exposed stay exposed at the destination.",
             "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
-        : Command.named("copy", "<source> <destination>", "Copy a secret or a folder, or promote chosen keys.",
+        : ReviewedVersions.addTo(Command.named("copy", "<source> <destination>", "Copy a secret or a folder, or promote chosen keys.",
             "Copies the current version, with its JSON types, and the metadata. Earlier versions are not copied.",
             "The type, SPIFFE ID, labels and validity period are written in the same atomic step as the values.",
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
             "interrupted command can be run again.",
             "\nWith --key, copies only those keys, and the destination keeps its other keys and its metadata. Add",
             "--overwrite if a key exists with another value. With -r, the keys are copied from each secret that has them.",
+            "\nTo promote a reviewed change, name the versions that 'spike secret diff' printed: the source's with --version,",
+            "and the destination's with --cas, which takes the place of --overwrite. Exits with 4 if that version of the source",
+            "can no longer be read.",
             "\nExamples:\n  spike secret copy staging/web prod/web --key FLAG"
+                + "\n  spike secret copy proposals/db prod/db --version 4 --cas 7"
                 + "\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run")
             .with(Flag.value("KEY", "copy only this key, and keep the destination's other keys", KeyCopy.KEY)
-                .repeatable());
+                .repeatable()));
     return Confirmation.addTo(command)
         .with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
         .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
@@ -83,26 +87,27 @@ public final class SecretCopy extends ClusterVerb {
     String source = SecretArguments.path(arguments.getFirst());
     String target = SecretArguments.path(arguments.getLast());
     FolderOperations.rejectRequestId(parsed);
+    ReviewedVersions reviewed = ReviewedVersions.of(parsed);
     if (!parsed.has(FolderOperations.RECURSIVE)) {
       String destination = SecretArguments
           .path(target.endsWith("/") ? target + source.substring(source.lastIndexOf('/') + 1) : target);
       if (destination.equals(source))
         throw CommandException.usage("cannot " + operationName() + " " + source + " onto itself.");
       if (parsed.has(KeyCopy.KEY))
-        return client -> new KeyCopy(parsed, console).copySecret(client, source, destination);
-      return client -> run(client, Map.of(source, destination), parsed, console);
+        return client -> new KeyCopy(parsed, reviewed, console).copySecret(client, source, destination);
+      return client -> run(client, Map.of(source, destination), reviewed, parsed, console);
     }
     String from = FolderOperations.prefix(source);
     String to = FolderOperations.prefix(target);
     if (to.startsWith(from))
       throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself.");
     if (parsed.has(KeyCopy.KEY))
-      return client -> new KeyCopy(parsed, console).copyFolder(client, from, to);
+      return client -> new KeyCopy(parsed, reviewed, console).copyFolder(client, from, to);
     return client -> {
       List<String> sources = FolderOperations.withoutRotatorSecrets(from,
           FolderOperations.listSecrets(client, from, _ -> false).stream().map(ListNamesAnswer.Name::path).toList(),
           isMove ? "moving" : "copying", console);
-      return run(client, destinations(sources, from, to), parsed, console);
+      return run(client, destinations(sources, from, to), reviewed, parsed, console);
     };
   }
 
@@ -127,11 +132,13 @@ public final class SecretCopy extends ClusterVerb {
     return destination;
   }
 
-  private int run(SpikeClient client, Map<String, String> destinations, ParsedArguments parsed, Console console)
-      throws CommandException {
+  private int run(SpikeClient client, Map<String, String> destinations, ReviewedVersions reviewed,
+      ParsedArguments parsed, Console console) throws CommandException {
+    // Metadata has no versions, so no review of a version has covered it.
+    boolean withMetadata = !parsed.has(NO_METADATA) && reviewed.source() == 0;
     List<SecretCopyPlan> plans = new ArrayList<>();
     for (Map.Entry<String, String> pair : destinations.entrySet()) {
-      plans.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
+      plans.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), reviewed, withMetadata));
     }
     for (SecretCopyPlan plan : plans) {
       if (isMove && plan.sourceMetadata().rotation() != null)
@@ -145,7 +152,8 @@ public final class SecretCopy extends ClusterVerb {
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
         .map(plan -> plan.destination() + describeConflict(plan))
         .toList();
-    if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
+    // A version number says nothing about older versions or metadata at a path that has no current version.
+    if (!conflicts.isEmpty() && !parsed.has(OVERWRITE) && reviewed.destination().orElse(0) == 0)
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them."
               + (isMove || plans.stream().allMatch(plan -> plan.droppedKeys().isEmpty())
@@ -177,6 +185,7 @@ public final class SecretCopy extends ClusterVerb {
       }
       console.out().println(describe(plan, dryRun));
       console.out().flush();
+      reviewed.reportNewerVersion(console, plan.source(), plan.sourceMetadata());
       warnAboutDroppedKeys(plan, dryRun, console);
     }
     if (isMove && plans.stream().anyMatch(plan -> plan.sourceMetadata().currentVersion() > 1))
@@ -195,7 +204,7 @@ public final class SecretCopy extends ClusterVerb {
     String action = plan.identical() && !isMove
         ? dryRun ? "would skip" : "skipped"
         : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
-    return action + " " + plan.source() + " -> " + plan.destination()
+    return action + " " + plan.reviewed().describeSource(plan.source()) + " -> " + plan.destination()
         + (plan.identical() ? " (already identical)" : plan.overwrites() ? " (overwrite)" : "");
   }
 

@@ -4,6 +4,7 @@ import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretAttributes;
+import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretSettings;
 import io.spike.api.SecretType;
@@ -34,46 +35,48 @@ import java.util.function.Consumer;
  * @param droppedKeys the keys of the destination that the source lacks
  * @param replacesOlderVersion whether the destination has live versions, but not its newest
  */
-record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
-    ReadMetadataResponse destinationMetadata,
+record SecretCopyPlan(String source, String destination, ReviewedVersions reviewed,
+    ReadMetadataResponse sourceMetadata, ReadMetadataResponse destinationMetadata,
     boolean withMetadata, boolean identical, SecretSettings settings, List<String> droppedKeys,
     boolean replacesOlderVersion) {
 
   /** Changes nothing, and reads values only if the destination has some. */
-  static SecretCopyPlan plan(SpikeClient client, String source, String destination, boolean withMetadata)
-      throws CommandException {
+  static SecretCopyPlan plan(SpikeClient client, String source, String destination, ReviewedVersions reviewed,
+      boolean withMetadata) throws CommandException {
     ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
-    if (sourceMetadata.currentVersion() == 0)
-      throw noVersionError(source);
-    CurrentSecret.requireNoFallback(source, sourceMetadata);
+    long version = reviewed.selectSource(source, sourceMetadata);
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
+    reviewed.requireDestination(destination, destinationMetadata);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
-    SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
-        false,
+    SecretCopyPlan plan = new SecretCopyPlan(source, destination, reviewed, sourceMetadata, destinationMetadata,
+        withMetadata, false,
         settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()), List.of(),
         CurrentSecret.hasOnlyOlderVersions(client, destination, destinationMetadata));
     plan.checkAttributes();
+    if (version != sourceMetadata.currentVersion())
+      requireLive(client, source, version);
     if (destinationMetadata.currentVersion() == 0)
       return plan;
     if (plan.changesMetadata() || plan.replacesOlderVersion)
       return plan.withComparison(false, DroppedKeys.between(DroppedKeys.currentKeys(client.details(destination)),
-          DroppedKeys.currentKeys(client.details(source))));
-    try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
+          DroppedKeys.keysOf(client.details(source), version)));
+    try (TypedSecret sourceValues = readVersion(client, source, sourceMetadata, version);
         TypedSecret destinationValues = readPlannedVersion(client, destination, destinationMetadata)) {
       return plan.withComparison(sourceValues.json().isEquivalent(destinationValues.json()),
           DroppedKeys.between(destinationValues.members().keySet(), sourceValues.members().keySet()));
     }
   }
 
-  static CommandException noVersionError(String source) {
-    return new CommandException(ExitCode.NOT_FOUND,
-        "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE
-            + ".");
+  /** So that a dry run fails as the copy would. */
+  private static void requireLive(SpikeClient client, String path, long version) throws CommandException {
+    if (client.details(path).versions().stream()
+        .noneMatch(each -> each.number() == version && each.state() == SecretDetails.State.LIVE))
+      throw TypedSecret.unreadableVersionError(path, version);
   }
 
   private SecretCopyPlan withComparison(boolean isIdentical, List<String> dropped) {
-    return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata, isIdentical,
-        settings, dropped, replacesOlderVersion);
+    return new SecretCopyPlan(source, destination, reviewed, sourceMetadata, destinationMetadata, withMetadata,
+        isIdentical, settings, dropped, replacesOlderVersion);
   }
 
   private static SecretSettings settingsToCopy(SpikeClient client, SecretSettings source, SecretSettings destination) {
@@ -90,8 +93,11 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
 
   private void checkAttributes() throws CommandException {
     if (isSourceWorkloadSecret() && !resultingAttributes().hasConsumerOf(sourceMetadata.secret().attributes()))
-      throw CommandException.usage(source + " is a workload secret, and --no-metadata would let other workloads read "
-          + "its values at " + destination + "; omit the flag.");
+      throw CommandException.usage(reviewed.source() != 0
+          ? source + " is a workload secret, and other workloads could read its values at " + destination
+              + "; bind that to the same SPIFFE ID first with 'spike secret metadata put'."
+          : source + " is a workload secret, and --no-metadata would let other workloads read its values at "
+              + destination + "; omit the flag.");
     SecretAttributes old = destinationMetadata.secret().attributes();
     if (old.type() == SecretType.WORKLOAD && !resultingAttributes().hasConsumerOf(old))
       throw CommandException.usage(destination + " is bound to " + old.spiffeId() + ", and replacing it with " + source
@@ -103,6 +109,14 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       throw CommandException.usage(
           source + " cannot be written to " + destination + ": " + invalid
               + "; use --no-metadata for only the values.");
+  }
+
+  /** A version that is not the current one can be read only within the secret's validity period. */
+  static TypedSecret readVersion(SpikeClient client, String path, ReadMetadataResponse planned, long version)
+      throws CommandException {
+    return version == planned.currentVersion()
+        ? readPlannedVersion(client, path, planned)
+        : TypedSecret.read(client, path, version);
   }
 
   /** The planned version, even outside its validity period if the caller may read it then. */
@@ -160,7 +174,8 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
       throw concurrentChangeError(destination, "overwritten");
     if (identical)
       return;
-    try (TypedSecret values = readPlannedVersion(client, source, sourceMetadata)) {
+    try (TypedSecret values = readVersion(client, source, sourceMetadata,
+        reviewed.selectSource(source, sourceMetadata))) {
       // The source may have been bound to a workload since the plan.
       if (!CurrentSecret.metadata(client, source).secret().attributes().equals(sourceMetadata.secret().attributes()))
         throw concurrentChangeError(source, "copied");

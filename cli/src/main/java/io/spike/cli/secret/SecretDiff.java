@@ -45,7 +45,8 @@ public final class SecretDiff extends ClusterVerb {
             "With one path and no flags, compares the previous version with the current one. Marks keys as added (+),",
             "removed (-) or changed (~). Exits with 0 if nothing differs, and with 10 otherwise.",
             "\nWith -r, shows the missing and differing keys of two folders side by side, without values, and exits with 9",
-            "if something could not be compared. To promote a key, use 'spike secret copy --key'.",
+            "if something could not be compared.",
+            "\nPrints the versions that it compared. To promote exactly those, use 'spike secret copy --version N --cas N'.",
             "\nComparing values is audited as reading them, so incidents count you as knowing them; --keys-only is not.",
             "\nExamples:\n  spike secret diff app/db --from 2 --to 5\n  spike secret diff app/db --as-of 2h"
                 + "\n  spike secret diff staging/db prod/db --show-values\n  spike secret diff -r staging prod")
@@ -89,6 +90,8 @@ public final class SecretDiff extends ClusterVerb {
             changes.stream().map(change -> fields(change, showValues)).toList());
         new Renderer(console.out(), format, showValues ? Renderer.Style.SECRET : Renderer.Style.DEFAULT).print(document,
             () -> print(console.out(), from, to, changes, showValues));
+        if (changes.isEmpty() && format == Format.HUMAN)
+          console.notice("no differences between " + describe(from) + " and " + describe(to));
         return changes.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
       }
     };
@@ -120,6 +123,10 @@ public final class SecretDiff extends ClusterVerb {
         .filter(change -> change.from == null || change.to == null || !change.from.isEquivalent(change.to)).toList();
   }
 
+  private static String describe(TypedSecret secret) {
+    return secret.path() + " (version " + secret.version() + ")";
+  }
+
   private static Fields pathAndVersion(TypedSecret secret) {
     return new Fields().add("path", secret.path()).add("version", secret.version());
   }
@@ -138,8 +145,8 @@ public final class SecretDiff extends ClusterVerb {
       boolean showValues) {
     if (changes.isEmpty())
       return;
-    out.println("--- " + from.path() + " (version " + from.version() + ")");
-    out.println("+++ " + to.path() + " (version " + to.version() + ")");
+    out.println("--- " + describe(from));
+    out.println("+++ " + describe(to));
     for (KeyChange change : changes) {
       List<LineDiff.ChangedLine> lines = showValues ? LineDiff.between(change.from, change.to) : List.of();
       if (!lines.isEmpty()) {

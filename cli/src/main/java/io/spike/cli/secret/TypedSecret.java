@@ -23,10 +23,14 @@ record TypedSecret(String path, ReadJsonResponse response) implements AutoClosea
       return new TypedSecret(path, client.readJson(path, version));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND && e.neighbour() == null && version != 0)
-        throw new CommandException(ExitCode.NOT_FOUND, "Version " + version + " of " + path
-            + " does not exist or is not readable; see 'spike secret metadata get " + ShellWord.of(path) + "'.");
+        throw unreadableVersionError(path, version);
       throw SecretsByPath.errorForPath(e, path);
     }
+  }
+
+  static CommandException unreadableVersionError(String path, long version) {
+    return new CommandException(ExitCode.NOT_FOUND, "Version " + version + " of " + path
+        + " does not exist or is not readable; see 'spike secret metadata get " + ShellWord.of(path) + "'.");
   }
 
   long version() {

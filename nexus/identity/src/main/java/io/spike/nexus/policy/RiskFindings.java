@@ -65,8 +65,8 @@ record RiskFindings(EventStore store, Set<String> trustDomains) {
     String added = level.permissions().stream()
         .filter(word -> !word.equals("list") && !text.permits(Permission.ofWireName(word).orElseThrow()))
         .collect(Collectors.joining(", "));
-    // Every level can read, which must not be suggested for a policy that withholds the values.
-    return !text.permits(Permission.GET)
+    // A level that can read must not be suggested for a policy that withholds the values.
+    return !text.permits(Permission.GET) && level != AccessLevel.PROPOSER
         ? ""
         : "; in place of this policy, use: spike access grant "
             + (risk.subject().isEmpty() ? "SUBJECT" : ShellWord.of(EscapedIds.toReadable(risk.subject()))) + " "
