@@ -69,8 +69,9 @@ function Source({ kind, path, policy, tenant }: AccessEntry) {
 
 export const ENTRY_COLUMNS: Columns<AccessEntry> = {
   Who: (entry) => (
-    <div class="prose">
+    <div class={entry.through ? "prose indirect" : "prose"}>
       <Subject subject={entry.subject} />
+      {entry.through && <div class="muted">through {entry.through}</div>}
       <Holders {...entry} />
     </div>
   ),

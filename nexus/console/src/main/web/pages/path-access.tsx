@@ -95,11 +95,13 @@ function AccessList({ path }: { path: string }) {
                 empty="No grant, policy or role was found."
                 columns={{
                   ...ENTRY_COLUMNS,
-                  "Last used (UTC)": ({ lastUsed }) =>
+                  "Last used (UTC)": ({ lastUsed, state }) =>
                     lastUsed ? (
                       <Time value={lastUsed} />
                     ) : (
-                      <span class="muted nowrap">{auditGaps?.length ? "Unknown" : "No use recorded"}</span>
+                      <span class="muted nowrap">
+                        {auditGaps?.length || state === "possible" ? "Unknown" : "No use recorded"}
+                      </span>
                     ),
                   ...(may("policy delete") ? actions : {}),
                 }}

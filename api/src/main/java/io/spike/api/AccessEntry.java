@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param note what it depends on, or how it applies to the requested subject
  * @param lastUsed when its holders last read or wrote there; null if that is not recorded, or the caller may not audit
  * @param holders for a group or a pattern, up to 100 matching login roles and known identities
+ * @param through the AppRole role whose secret IDs it allows creating. It then follows the entry that gives that role access, and
+ *     its level and path are those of the secret IDs
  */
 @Json
 public record AccessEntry(@JsonField(oneOf = {
     "grant", "policy", "built-in"}) String kind, String subject, String level,
     String path, @OmitEmpty String tenant, @OmitEmpty String policy,
     @JsonField(oneOf = {"active", "possible", "inactive"}) String state, @OmitEmpty String note,
-    @OmitEmpty @Nullable Instant lastUsed, @OmitEmpty List<AccessHolder> holders) {
+    @OmitEmpty @Nullable Instant lastUsed, @OmitEmpty List<AccessHolder> holders, @OmitEmpty String through) {
 
   public static final String GRANT = "grant";
   public static final String POLICY = "policy";
@@ -31,6 +33,16 @@ public record AccessEntry(@JsonField(oneOf = {
   public static final String ACTIVE = "active";
   public static final String POSSIBLE = "possible";
   public static final String INACTIVE = "inactive";
+
+  /** An entry that depends on no role. */
+  public AccessEntry(String kind, String subject, String level, String path, String tenant, String policy, String state,
+      String note, @Nullable Instant lastUsed, List<AccessHolder> holders) {
+    this(kind, subject, level, path, tenant, policy, state, note, lastUsed, holders, "");
+  }
+
+  public AccessEntry withThrough(String role) {
+    return new AccessEntry(kind, subject, level, path, tenant, policy, state, note, lastUsed, holders, role);
+  }
 
   /**
    * Someone to whom an entry applies.

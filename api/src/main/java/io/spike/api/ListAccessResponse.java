@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Who has access to what.
  *
  * @param access {@code yes} if an entry is active; otherwise {@code unknown} if an entry is possible or there is a gap; otherwise {@code no}
- * @param entries the policies and built-in roles that reach the path, or any part of a folder
+ * @param entries the policies and built-in roles that reach the path, or any part of a folder, and the policies with which
+ *     someone can obtain access
  * @param gaps why entries may be missing, as sentences without a final period
  * @param reads for a subject, the secrets there that it has read
  * @param auditGaps why reads, holders and times of last use may be missing

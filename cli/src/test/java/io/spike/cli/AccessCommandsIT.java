@@ -3,12 +3,16 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
+import io.spike.api.IssuerRequest;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.secret.PendingPaths;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,6 +80,10 @@ class AccessCommandsIT {
           .statusCode() != 403).toList())
           .as(level.getKey()).isEqualTo(requests.subList(0, level.getValue()));
     }
+    access.run(0, "access grant ann@levels.test tenants/levels/ --as proposer");
+    assertThat(requests).filteredOn(request -> access.send(ann, "levels", request,
+        request.startsWith("POST") ? Map.of("data", Map.of("k", "v"), "versions", List.of(1)) : Map.of())
+        .statusCode() != 403).containsExactly("POST secret/data/app/db");
     access.run(0, "access grant ann@levels.test spike/ --as rotator");
     AccessFixture.expect(3, access.nexus.shellWithToken(ann).run("access grant ann@levels.test other/ --as reader"));
     AccessFixture.expect(3, access.nexus.shellWithToken(ann).run("access list"));
@@ -97,6 +105,73 @@ class AccessCommandsIT {
     assertThat(access.send(ann, "keys", "POST transit/decrypt/a.b", body).body()).contains("eA==");
     access.run(0, "access revoke ann@keys.test tenants/keys/transit:a.b");
     assertThat(access.send(ann, "keys", "POST transit/decrypt/a.b", body).statusCode()).isEqualTo(403);
+  }
+
+  @Test
+  void adviceIsTheNarrowestLevelThatKeepsEarlierAccess() throws Exception {
+    createTeam("advice");
+    String ann = access.logIn("ann@advice.test");
+    assertThat(followAdvice(access.send(ann, "advice", "POST secret/data/app/db", Map.of("data", Map.of("k", "v")))))
+        .endsWith("--as proposer");
+    assertThat(followAdvice(access.send(ann, "advice", "GET secret/data/app/db", Map.of()))).endsWith("--as editor");
+  }
+
+  @Test
+  void listShowsWhoCanObtainAccess() throws Exception {
+    createTeam("chain");
+    access.apply("{kind: Issuer, name: relay, type: approle, roles: [{name: oncall, spiffeId: /relay/oncall},"
+        + " {name: deploy, spiffeId: /relay/deploy}, {name: idle, spiffeId: /relay/idle}]}");
+    access.run(0, "access grant relay:oncall tenants/chain/ --as reader");
+    String policy = "policy create --permissions put --name ";
+    access.nexus.run(
+        policy + "first --spiffe-id-pattern ^spiffe://spike\\.ist/relay/(deploy|oncall)$"
+            + " --path-pattern ^secret-id:relay/oncall$",
+        policy + "second --group chain:leads --path-pattern ^secret-id:relay/deploy$",
+        policy + "unrelated --group chain:dev --path-pattern ^secret-id:relay/idle$");
+    String token = access.logIn("lea@chain.test", "leads");
+    for (String role : List.of("deploy", "oncall"))
+      token = logInWithNewSecretId(token, role);
+    assertThat(access.canRead(token, "tenants/chain/app/db")).isTrue();
+
+    assertThat(access.run(9, "access revoke lea@chain.test tenants/chain/")).contains("policy second, possible");
+    assertThat(access.run(0, "access list tenants/chain/")).doesNotContain("unrelated").containsPattern(
+        "(?s)\nrelay:oncall +reader.*\n    relay:deploy .*\n  group:chain:leads .*secret IDs for relay:deploy"
+            + ".*\n    chain:lea@chain.test .*\nsuperusers");
+    assertThat(access.run(0, "access list tenants/chain/ --csv")).startsWith("subject,holder,level,path,through,state")
+        .contains("\r\ngroup:chain:leads,chain:lea@chain.test,put,secret-id:relay/deploy,relay:deploy,possible,");
+    assertThat(access.runAsPilot("chain/app", 9, "access list --csv")).contains("\r\n\"INCOMPLETE: past use")
+        .doesNotContain("leads");
+
+    access.run(0, "policy create --name admins --group chain:admins --permissions write"
+        + " --path-pattern ^spike/system/acl$");
+    try {
+      assertThat(access.run(0, "access list tenants/chain/app/db"))
+          .containsPattern("\ngroup:chain:admins .*can write policies");
+    } finally {
+      access.nexus.admin.deletePolicy("admins", OptionalLong.empty());
+    }
+    access.nexus.shell().run("auth block relay:oncall");
+    assertThat(access.run(0, "access list tenants/chain/")).doesNotContain("leads");
+  }
+
+  private static String logInWithNewSecretId(String token, String role) {
+    String created = access.send(token, "", "POST auth/relay/role/" + role + "/secret-id", Map.of()).body();
+    String roleId = access.nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest("", "relay")).issuers()
+        .getFirst().findRole(role).orElseThrow().appRoleOrDefaults().roleId();
+    return field("client_token", access.send("", "", "POST auth/relay/login",
+        Map.of("role_id", roleId, "secret_id", field("secret_id", created))).body());
+  }
+
+  private static String field(String name, String json) {
+    assertThat(json).contains(name);
+    return json.replaceFirst("(?s).*\"" + name + "\":\"([^\"]+)\".*", "$1");
+  }
+
+  @Test
+  void csvHasNoFormulas() {
+    access.put("=cmd/db");
+    access.run(0, "access grant spiffe://spike.ist/sheet =cmd/ --as reader");
+    assertThat(access.run(0, "access list =cmd/ --csv")).contains(",'=cmd/,").doesNotContain(",=");
   }
 
   private static String followAdvice(HttpResponse<String> denied) {
@@ -438,6 +513,16 @@ class AccessCommandsIT {
         "did you mean");
     assertThat(access.run(0, "access grant ann@hints.test tenants/hints/app/ --as reader"))
         .contains("also has editor on tenants/hints/ as group:hints:dev");
+
+    // These names appear only after the node has looked up others.
+    access.logIn("ann@hints.test", "dev", "qa");
+    access.logIn("bob@hints.test", "ops");
+    access.run(0, "access list bob@hints.test tenants/hints/");
+    for (String group : List.of("QA", "Ops"))
+      assertThat(access.run(0, "access grant group:hints:" + group + " tenants/hints/ --as reader"))
+          .contains("did you mean group:hints:" + group.toLowerCase(Locale.ROOT));
+    assertThat(access.run(0, "access grant spiffe://spike.ist/hints/Bob@hints.test tenants/hints/ --as reader"))
+        .contains("did you mean spiffe://spike.ist/hints/bob@hints.test");
   }
 
   @Test

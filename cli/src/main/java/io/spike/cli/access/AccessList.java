@@ -15,6 +15,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.CallOptions;
+import java.io.PrintStream;
 import java.util.List;
 
 /** {@code spike access list}: who has access to a path, or what a subject has access to. */
@@ -31,13 +32,15 @@ final class AccessList extends ClusterVerb {
   protected Command declareCommand() {
     return ReadArguments.addTo(RowPrinter.addTo(Command.named("list", "[subject] [path]",
         "Show who has access to a path, or what a subject has access to.",
-        "Includes grants, other policies, groups, login roles and administrators. With both arguments, it also shows what the",
-        "subject has read there. With --action or --as-of, it lists the identities, patterns and login roles that have one",
+        "Includes grants, other policies, groups, login roles and administrators, and those who can obtain access by",
+        "writing policies or by creating the secret IDs of a role. With both arguments, it also shows what the subject",
+        "has read there. With --action or --as-of, it lists the identities, patterns and login roles that have one",
         "permission on one path. Exits with 9 if entries may be missing.\n\n" + AccessCommands.NAMES_HELP + """
 
 
             Examples:
               spike access list tenants/shop/stripe
+              spike access list tenants/shop/ --csv > review.csv
               spike access list ann@example.org
               spike access list tenants/shop/stripe --action write --as-of 2d""")
         .with(Flag.value("PATH", "the path, if it could be taken for a subject", PATH))
@@ -63,25 +66,28 @@ final class AccessList extends ClusterVerb {
             + " or for an earlier time, give only a path; to check one subject, run 'spike why SUBJECT PATH'.");
       return new WhoCanCall(parsed.value(PATH, first), parsed.value(ACTION, "read"), format, console);
     }
-    if (format == Format.CSV)
-      throw CommandException.usage("--csv requires " + ACTION + "; add it, or use -f json.");
     ListAccessRequest request = arguments.size() == 2 || parsed.has(PATH) || isSubject(first)
         ? new ListAccessRequest(first, arguments.size() == 2 ? arguments.getLast() : parsed.value(PATH, ""))
         : new ListAccessRequest("", first);
     Renderer renderer = new Renderer(console.out(), format);
     return client -> {
       ListAccessResponse response = client.call(PolicyEndpoints.LIST_ACCESS, request);
-      renderer.print(AccessPrinter.json(response), () -> {
-        AccessPrinter.printEntries(console.out(), response);
-        if (response.access().equals(ListAccessResponse.NO))
-          console.out().println("The subject " + request.subject() + " has no access"
-              + (request.path().isEmpty() ? "." : " to " + request.path() + "."));
-        if (!request.subject().isEmpty() && !request.path().isEmpty())
-          AccessPrinter.printReads(console.out(), response);
-      });
+      if (format == Format.CSV)
+        AccessCsv.print(renderer, response);
+      else
+        renderer.print(AccessPrinter.json(response), () -> print(console.out(), request, response));
       AccessPrinter.printGaps(console, response);
       return response.gaps().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
     };
+  }
+
+  private static void print(PrintStream out, ListAccessRequest request, ListAccessResponse response) {
+    AccessPrinter.printEntries(out, response);
+    if (response.access().equals(ListAccessResponse.NO))
+      out.println("The subject " + request.subject() + " has no access"
+          + (request.path().isEmpty() ? "." : " to " + request.path() + "."));
+    if (!request.subject().isEmpty() && !request.path().isEmpty())
+      AccessPrinter.printReads(out, response);
   }
 
   private static boolean isSubject(String text) {

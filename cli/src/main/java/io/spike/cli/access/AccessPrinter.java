@@ -27,8 +27,9 @@ final class AccessPrinter {
       return;
     Table table = new Table("SUBJECT", "LEVEL", "PATH", "LAST USED", "WHY");
     for (AccessEntry entry : response.entries()) {
-      table.row(entry.subject(), entry.level(), entry.path(), time(entry.lastUsed()), why(entry));
-      entry.holders().forEach(holder -> table.row("  " + holder.subject(), "", "", time(holder.lastUsed()), ""));
+      String indent = entry.through().isEmpty() ? "" : "  ";
+      table.row(indent + entry.subject(), entry.level(), entry.path(), time(entry.lastUsed()), why(entry));
+      entry.holders().forEach(holder -> table.row(indent + "  " + holder.subject(), "", "", time(holder.lastUsed()), ""));
     }
     table.print(out);
   }

@@ -2,19 +2,15 @@ package io.spike.nexus.grant;
 
 import io.spike.api.AccessEntry;
 import io.spike.api.AccessEntry.AccessHolder;
-import io.spike.api.Issuer;
 import io.spike.api.ListAccessResponse;
 import io.spike.nexus.access.DenialReason;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.inspect.access.AccessEvaluator;
-import io.spike.nexus.inspect.access.AccessRequest;
 import io.spike.nexus.inspect.access.AccessRules;
-import io.spike.nexus.issuer.IssuerNames;
-import io.spike.nexus.issuer.RoleView;
+import io.spike.nexus.inspect.access.KnownIdentities;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.policy.GrantPolicy;
@@ -29,7 +25,6 @@ import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Literals;
-import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +47,8 @@ final class AccessListing {
 
   private static final int MAX_HOLDERS = 100;
   private static final Duration RESPONSE_MARGIN = Duration.ofSeconds(1);
+  private static final Match BLOCKED_ID = new Match(AccessEntry.INACTIVE, DenialReason.ID_BLOCKED.code());
+  private static final String HIDDEN_POLICIES = "policies of other administrators also apply; a superuser or the tenant's pilot can list them";
 
   private final AccessRules rules;
   private final Targets targets;
@@ -62,10 +59,10 @@ final class AccessListing {
   private final TargetUses uses;
   private final AccessEvaluator evaluator;
   private final VisibleIssuers issuers;
+  private final KnownIdentities knownIdentities;
   private final IdentityMatcher matcher;
   private final PolicyDescriber describer;
   private final Set<AccessEntry> entries = new LinkedHashSet<>();
-  private final Set<AccessEntry> memberEntries = new LinkedHashSet<>();
   private final Set<String> gaps = new LinkedHashSet<>();
 
   /** @param part the target or, if that spans tenants, its part in the policy's tenant */
@@ -81,37 +78,46 @@ final class AccessListing {
     this.uses = uses;
     this.evaluator = rules.evaluator(view);
     this.issuers = rules.issuers(call, view);
+    this.knownIdentities = rules.identities(call, view, indexReader);
     this.matcher = new IdentityMatcher(evaluator, issuers);
     this.describer = new PolicyDescriber(call, issuers);
   }
 
   ListAccessResponse ofEveryone(List<String> auditGaps) {
     List<Principal> known = knownCallers();
-    for (Reaching each : policiesIn(tenants())) {
+    List<Principal> users = known.stream().filter(caller -> uses.ids().contains(caller.toString())).toList();
+    List<String> tenants = tenants();
+    IndirectAccess indirect = new IndirectAccess(matcher, tenants, this::hasTime);
+    for (Reaching each : policiesIn(tenants)) {
       if (!hasTime()) {
         break;
       }
       if (describer.isVisible(each.tenant, each.policy)) {
         Optional<Grantee> login = describer.findOnlyLogin(each.policy);
-        boolean isIdBlocked = Literals.findExact(each.policy.text().spiffeIdPattern()).filter(issuers::isIdBlocked)
-            .isPresent();
-        Match match = isIdBlocked
-            ? new Match(AccessEntry.INACTIVE, DenialReason.ID_BLOCKED.code())
+        Match match = isForBlockedId(each.policy)
+            ? BLOCKED_ID
             : login
                 .flatMap(
                     grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
                         each.policy, each.part))
                 .orElse(Match.ACTIVE);
-        entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, known),
+        entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, users),
             login.isPresent() ? List.of() : holdersOf(each, known)));
       } else {
-        gaps.add("policies of other administrators also apply; a superuser or the tenant's pilot can list them");
+        gaps.add(HIDDEN_POLICIES);
       }
+      indirect.throughRolesOf(each.policy, each.part).forEach(step -> addWithHolders(step, known));
+    }
+    // Only the system tenant's policies can be written that way, and they do not apply in a closed tenant.
+    if (!targets.isClosed(target)) {
+      indirect.throughPolicyWrites().forEach(step -> addWithHolders(step, known));
     }
     boolean isLockedOut = rules.authorizer().isClosedToOperators(Targets.probe(target).path());
     addAdministrators("superusers", "/",
-        isLockedOut ? new Match(AccessEntry.INACTIVE, "the tenant is closed to operators") : Match.ACTIVE, false,
-        known);
+        isLockedOut
+            ? new Match(AccessEntry.INACTIVE, "the tenant is closed to operators, until one of them uses break-glass")
+            : Match.ACTIVE,
+        false, known);
     if (!target.tenant().isEmpty() || spansTenants()) {
       addAdministrators("pilots",
           spansTenants() ? "their tenant or folder" : GrantTarget.root(target.tenant()).toString(), Match.ACTIVE, true,
@@ -122,8 +128,19 @@ final class AccessListing {
 
   ListAccessResponse ofSubject(String text, List<String> auditGaps, boolean hasAllLogins) throws Failure {
     SubjectName subject = issuers.parse(text);
+    return ofSubject(subject, knownIdentities.narrowedTo(subject), auditGaps, hasAllLogins);
+  }
+
+  /** The active entries of the subject itself. Other logins add only doubtful entries, and those of a group's single members. */
+  List<AccessEntry> ownEntriesOf(String text) throws Failure {
+    return ofSubject(issuers.parse(text), indexReader.narrowedTo(_ -> Stream.empty()), List.of(), true).entries()
+        .stream().filter(entry -> entry.state().equals(AccessEntry.ACTIVE)).toList();
+  }
+
+  private ListAccessResponse ofSubject(SubjectName subject, IndexReader logins, List<String> auditGaps,
+      boolean hasAllLogins) {
     List<String> tenants = tenants();
-    List<SubjectIdentity> identities = new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(subject,
+    List<SubjectIdentity> identities = new SubjectIdentities(issuers, new RecordedLogins(view, logins)).of(subject,
         tenants);
     if (subject instanceof SubjectName.Group && !hasAllLogins) {
       gaps.add("members whose first login was at a node that does not respond are not known");
@@ -131,8 +148,8 @@ final class AccessListing {
     if (identities.isEmpty()) {
       gaps.add("no issuer admits this subject, so its SPIFFE ID is not known; check its spelling, or name the ID");
     }
-    List<Principal> known = knownCallers().stream()
-        .filter(caller -> identities.stream().anyMatch(identity -> identity.has(caller.toString()))).toList();
+    List<Principal> known = uses.ids().stream().filter(id -> identities.stream().anyMatch(identity -> identity.has(id)))
+        .flatMap(id -> knownIdentities.find(id).stream()).flatMap(identity -> identity.principals().stream()).toList();
     List<Reaching> policies = policiesIn(tenants);
     for (Reaching each : policies) {
       if (!hasTime()) {
@@ -143,12 +160,12 @@ final class AccessListing {
               .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
               .map(_ -> Match.possible(
                   "it was granted to this name in another letter case, or under an ID that the name does not have now")))
-          .ifPresent(match -> add(match,
+          .ifPresent(match -> entries.add(
               describer.describe(each.tenant, each.policy, match, lastUse(each, known), List.of())));
     }
     for (SubjectIdentity identity : identities) {
       Optional<Scope> scope = identity.principal().scope();
-      matcher.byBuiltInRole(identity, target).ifPresent(match -> add(match,
+      matcher.byBuiltInRole(identity, target).ifPresent(match -> entries.add(
           builtIn(scope.isPresent() ? "pilots" : "superusers", scope.map(Scope::pathPrefix).orElse("/"), match,
               List.of())));
     }
@@ -159,42 +176,33 @@ final class AccessListing {
     return response(uses.readsOf(subject, identities), auditGaps);
   }
 
-  /** Whoever writes policies, or creates the secret IDs of an AppRole role that has access, needs no grant of its own. */
   private void addIndirectAccess(List<SubjectIdentity> identities, List<Reaching> policies) {
+    IndirectAccess indirect = new IndirectAccess(matcher, tenants(), this::hasTime);
+    List<IndirectAccess.Step> steps = new ArrayList<>();
+    policies.stream().takeWhile(_ -> hasTime())
+        .forEach(each -> steps.addAll(indirect.throughRolesOf(each.policy, each.part)));
     if (!targets.isClosed(target)) {
-      addIfAllowed(identities, AccessRequest.of(Operation.POLICY_PUT, ReservedPaths.ACL),
-          "it lets the subject write policies, and so give itself access");
+      steps.addAll(indirect.throughPolicyWrites());
     }
-    for (RoleView role : issuers.rolesReaching(target.tenant())) {
-      Issuer issuer = role.issuer().definition();
-      List<SubjectIdentity> ofRole = issuer.isAppRole() ? List.of(SubjectIdentities.ofRole(role)) : List.of();
-      if (!ofRole.isEmpty() && hasTime() && policies.stream().anyMatch(
-          each -> matcher.byPolicy(ofRole, each.policy, each.part).filter(match -> !match.isInactive()).isPresent())) {
-        addIfAllowed(identities,
-            AccessRequest.of(Operation.SECRET_ID_CREATE,
-                IssuerNames.secretIdsResource(issuer.tenant(), issuer.name(), role.name())),
-            "it lets the subject create secret IDs for " + issuers.describe(role) + ", which has access");
-      }
-    }
+    steps.stream().filter(step -> matcher.mayAllow(identities, step.policy(), step.request()))
+        .forEach(step -> entries.add(describer.describe(step.tenant(), step.policy(), step.match(), null, List.of())));
   }
 
-  private void addIfAllowed(List<SubjectIdentity> identities, AccessRequest request, String note) {
-    evaluator.policySetsFor(request.path()).forEach(set -> set.all().stream()
-        .filter(policy -> matcher.mayAllow(identities, policy, request))
-        .forEach(
-            policy -> entries.add(describer.describe(set.tenant(), policy, Match.possible(note), null, List.of()))));
-  }
-
-  private void add(Match match, AccessEntry entry) {
-    entries.add(entry);
-    if (match.isForMember()) {
-      memberEntries.add(entry);
+  private void addWithHolders(IndirectAccess.Step step, List<Principal> known) {
+    if (!describer.isVisible(step.tenant(), step.policy())) {
+      gaps.add(HIDDEN_POLICIES);
+      return;
     }
+    List<AccessHolder> holders = holders(spansTenants() ? step.tenant() : target.tenant(),
+        matching(step.policy(), known), identity -> matcher.mayAllow(List.of(identity), step.policy(), step.request()),
+        _ -> Optional.empty());
+    entries.add(describer
+        .describe(step.tenant(), step.policy(), isForBlockedId(step.policy()) ? BLOCKED_ID : step.match(), null, holders)
+        .withThrough(step.role()));
   }
 
-  /** Whether an entry of {@link #ofSubject} applies to one member of the group, rather than to the group. */
-  boolean isForMember(AccessEntry entry) {
-    return memberEntries.contains(entry);
+  private boolean isForBlockedId(ActivePolicy policy) {
+    return Literals.findExact(policy.text().spiffeIdPattern()).filter(issuers::isIdBlocked).isPresent();
   }
 
   /** The work grows with the product of policies, roles and identities. Running out of time is a gap. */
@@ -239,16 +247,15 @@ final class AccessListing {
   }
 
   /** None for a caller who may not audit. */
-  List<Principal> knownCallers() {
+  private List<Principal> knownCallers() {
     return call.principal().mayAudit(target.tenant())
-        ? rules.identities(call, view, indexReader).all().stream().flatMap(identity -> identity.principals().stream())
-            .toList()
+        ? knownIdentities.all().stream().flatMap(identity -> identity.principals().stream()).toList()
         : List.of();
   }
 
-  private static Stream<Principal> matching(Reaching reaching, List<Principal> callers) {
+  private static Stream<Principal> matching(ActivePolicy policy, List<Principal> callers) {
     return callers.stream().filter(caller -> caller.isAuthorizedByPolicies()
-        && caller.grantees().stream().anyMatch(reaching.policy::matchesCaller));
+        && caller.grantees().stream().anyMatch(policy::matchesCaller));
   }
 
   private @Nullable Instant lastUse(Reaching reaching, List<Principal> callers) {
@@ -259,7 +266,7 @@ final class AccessListing {
     }
     return Stream
         .concat(Literals.findExact(reaching.policy.text().spiffeIdPattern()).stream(),
-            matching(reaching, callers).map(Principal::toString))
+            matching(reaching.policy, callers).map(Principal::toString))
         .flatMap(id -> uses.lastUse(id, reaching.policy).stream()).max(Instant::compareTo).orElse(null);
   }
 
@@ -267,7 +274,7 @@ final class AccessListing {
     Predicate<SubjectIdentity> hasAccess = identity -> matcher
         .byPolicy(List.of(identity), reaching.policy, reaching.part)
         .filter(match -> match.state().equals(AccessEntry.ACTIVE)).isPresent();
-    return holders(reaching.part.tenant(), matching(reaching, known), hasAccess,
+    return holders(reaching.part.tenant(), matching(reaching.policy, known), hasAccess,
         id -> uses.lastUse(id, reaching.policy));
   }
 

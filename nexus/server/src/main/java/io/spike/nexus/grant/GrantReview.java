@@ -1,12 +1,12 @@
 package io.spike.nexus.grant;
 
-import io.spike.api.AccessEntry;
 import io.spike.api.GrantAccessResponse;
 import io.spike.api.access.EscapedIds;
-import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.access.KnownIdentities;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.GrantTarget;
 import io.spike.store.policy.GroupGrantee;
@@ -26,14 +26,15 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
       return trail.run(call, (indexReader, view) -> {
         AccessListing listing = new AccessListing(rules, new Targets(rules.store(), call, view), indexReader, target,
             new TargetUses());
-        Stream<String> others = listing.ofSubject(grant.subject(), List.of(), true).entries().stream()
-            .filter(
-                entry -> entry.state().equals(AccessEntry.ACTIVE) && !listing.isForMember(entry)
-                    && !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
+        Stream<String> others = listing.ownEntriesOf(grant.subject()).stream()
+            .filter(entry -> !(entry.tenant().equals(grant.tenant()) && entry.policy().equals(grant.policy().name())))
             .limit(MAX_NAMED).map(entry -> entry.path().isEmpty()
                 ? "the subject also has access there through another administrator's policy"
                 : "the subject also has " + entry.level() + " on " + entry.path() + " as " + entry.subject());
-        return Stream.concat(checkSpelling(call, grant, listing.knownCallers()).stream(), others).toList();
+        Optional<String> spelling = call.principal().mayAudit(target.tenant())
+            ? checkSpelling(call, grant, rules.identities(call, view, indexReader))
+            : Optional.empty();
+        return Stream.concat(spelling.stream(), others).toList();
       }).value();
     } catch (Failure e) {
       return List.of("the subject's spelling and other access were not checked: " + e.message());
@@ -41,11 +42,13 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
   }
 
   /** Only a caller who sees all logins can conclude that a name is unused. */
-  private static Optional<String> checkSpelling(Call call, GrantAccessResponse grant, List<Principal> known) {
+  private static Optional<String> checkSpelling(Call call, GrantAccessResponse grant, KnownIdentities known) {
     String pattern = grant.policy().spiffeIdPattern();
     String subject = Literals.findExact(pattern).map(EscapedIds::toReadable).orElse(pattern);
-    List<String> similar = known.stream().flatMap(caller -> caller.grantees().stream()).map(EscapedIds::toReadable)
-        .filter(subject::equalsIgnoreCase).toList();
+    if (granteesLike(pattern, known).anyMatch(subject::equals)) {
+      return Optional.empty();
+    }
+    Optional<String> similar = granteesLike(pattern, known).filter(subject::equalsIgnoreCase).findFirst();
     if (similar.isEmpty()) {
       // A role is known to exist, and an address has a check of its own.
       boolean isUnchecked = GroupGrantee.isGroup(subject)
@@ -55,7 +58,14 @@ public record GrantReview(AuditTrail trail, AccessRules rules) {
               + " is known to have logged in; check its spelling")
           .filter(_ -> isUnchecked && call.principal().mayAudit(""));
     }
-    return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.getFirst() + "?")
-        .filter(_ -> !similar.contains(subject));
+    return Optional.of("letter case matters, and nobody has used this name; did you mean " + similar.get() + "?");
+  }
+
+  /** The IDs and groups of the few identities that may have used the name. */
+  private static Stream<String> granteesLike(String pattern, KnownIdentities known) {
+    return IssuerScopedName.ofGrantee(pattern).map(known::inSimilarGroup)
+        .or(() -> Literals.findExact(pattern).map(known::withSimilarId)).orElseGet(Stream::empty)
+        .flatMap(identity -> identity.principals().stream()).flatMap(caller -> caller.grantees().stream())
+        .map(EscapedIds::toReadable);
   }
 }

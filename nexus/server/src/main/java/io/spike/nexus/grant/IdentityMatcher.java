@@ -86,9 +86,14 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
         : Optional.empty();
   }
 
+  /** Whether a policy allows a request to some caller. */
+  static boolean covers(ActivePolicy policy, AccessRequest request) {
+    return policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission());
+  }
+
   /** Whether a policy may allow any of the identities a request on a path that stands for an operation. */
   boolean mayAllow(List<SubjectIdentity> identities, ActivePolicy policy, AccessRequest request) {
-    if (!policy.text().permits(request.permission()) || !policy.appliesTo(request.path(), request.permission())) {
+    if (!covers(policy, request)) {
       return false;
     }
     AccessEvaluator assumed = evaluator.assuming(Optional.of(policy));

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Who has read or written the secrets of a target. Only for a caller with audit authority there. For one read. */
@@ -51,6 +52,11 @@ final class TargetUses {
   private void add(IndexReader indexReader, List<String> paths) {
     indexReader.usesOf(paths, Integer.MAX_VALUE).values().forEach(uses -> uses
         .forEach(use -> byIdentity.computeIfAbsent(use.identity(), _ -> new ArrayList<>()).add(use.newestRecord())));
+  }
+
+  /** The SPIFFE IDs that have any use. */
+  Set<String> ids() {
+    return byIdentity.keySet();
   }
 
   Optional<Instant> lastUse(String id) {

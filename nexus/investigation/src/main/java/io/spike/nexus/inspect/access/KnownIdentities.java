@@ -3,14 +3,18 @@ package io.spike.nexus.inspect.access;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.issuer.CredentialFinder;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.subject.SubjectName;
 import io.spike.store.EventStore;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
+import io.spike.store.metadata.GroupMembership;
+import io.spike.store.metadata.RecordKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,8 +48,47 @@ public final class KnownIdentities {
 
   /** Sorted by ID. */
   public List<Identity> all() {
+    return read("");
+  }
+
+  /** Empty if the ID is not known. Its cost does not depend on the number of other identities. */
+  public Optional<Identity> find(String id) {
+    return id.isEmpty() ? Optional.empty() : read(id).stream().findFirst();
+  }
+
+  /** At least those whose ID equals this one in any letter case. Reads them as the stream advances. */
+  public Stream<Identity> withSimilarId(String id) {
+    return visibleTenants().flatMap(tenant -> indexReader.idsNamed(tenant, id)).distinct()
+        .flatMap(each -> find(each).stream());
+  }
+
+  /** At least those in a group whose name equals this one in any letter case. Reads them as the stream advances. */
+  public Stream<Identity> inSimilarGroup(IssuerScopedName group) {
+    return store.tenants().number(group.tenant()).map(tenant -> idsInGroup(tenant, group)).orElseGet(Stream::empty)
+        .flatMap(id -> find(id).stream());
+  }
+
+  /** A reader that leaves out the recorded logins which have neither a subject's name nor its group. */
+  public IndexReader narrowedTo(SubjectName subject) {
+    return switch (subject) {
+      case SubjectName.AtAnyIssuer(String name) -> indexReader.narrowedTo(tenant -> indexReader.idsNamed(tenant, name));
+      case SubjectName.Login(IssuerScopedName login) ->
+        indexReader.narrowedTo(tenant -> indexReader.idsNamed(tenant, login.name()));
+      case SubjectName.Group(IssuerScopedName group) -> indexReader.narrowedTo(tenant -> idsInGroup(tenant, group));
+      case SubjectName.Id _,SubjectName.LoginRole _ -> indexReader;
+    };
+  }
+
+  private Stream<String> idsInGroup(int tenant, IssuerScopedName group) {
+    return indexReader.idsInGroup(tenant, group.name(),
+        id -> store.metadata().read(tenant, RecordKind.GROUPS, GroupMembership.key(id)).value().orElse(List.of())
+            .stream().flatMap(membership -> membership.groups().stream()).toList());
+  }
+
+  /** @param onlyId empty for all */
+  private List<Identity> read(String onlyId) {
     List<Identity> identities = new ArrayList<>();
-    newestRecords("")
+    newestRecords(onlyId)
         .collect(Collectors.groupingBy(record -> record.access().actor(), TreeMap::new, Collectors.toList()))
         .forEach((actor, records) -> parseId(actor)
             .filter(id -> !id.equals(Credential.ANONYMOUS.id()))
@@ -78,10 +121,13 @@ public final class KnownIdentities {
 
   /** Newest first. */
   private Stream<IndexedRecord> newestRecords(String actor) {
-    return (visibleTenant == null
-        ? store.state().tenants().keySet().stream()
-        : store.tenants().number(visibleTenant).stream())
-        .flatMap(tenant -> indexReader.newestRecordPerCredential(tenant, actor).stream())
+    return visibleTenants().flatMap(tenant -> indexReader.newestRecordPerCredential(tenant, actor).stream())
         .sorted(Comparator.comparingLong((IndexedRecord record) -> record.position().time()).reversed());
+  }
+
+  private Stream<Integer> visibleTenants() {
+    return visibleTenant == null
+        ? store.state().tenants().keySet().stream()
+        : store.tenants().number(visibleTenant).stream();
   }
 }
