@@ -272,17 +272,17 @@ test("the list shows who can create the secret IDs of a role that has access", a
   const { page } = admin;
   const roles = [{ name: "oncall", spiffeId: "/machines/oncall" }];
   await call("acl/issuers", { issuer: { name: "machines", type: "approle", roles } });
-  await call("acl/access", { subject: "machines:oncall", path: NEIGHBOR, level: "reader" });
+  await call("acl/access", { subject: "machines:oncall", path: STRIPE, level: "reader" });
   await call("acl/policy", {
     name: "approvers",
     spiffeidPattern: "^spiffe://spike\\.ist/person/lead$",
     pathPattern: "^secret-id:machines/oncall$",
     permissions: ["put"],
   });
-  await visit(page, `path-access?path=${NEIGHBOR}`);
+  await visit(page, `path-access?path=${STRIPE}`);
   await awaitRow(page, /lead.* through machines:oncall put possible/);
   await inspect(page, "access-indirect");
-  await call("acl/access?action=revoke", { subject: "machines:oncall", path: NEIGHBOR });
+  await call("acl/access?action=revoke", { subject: "machines:oncall", path: STRIPE });
   await call("acl/policy?action=delete", { id: "approvers" });
   await call("acl/issuers?action=delete", { name: "machines" });
 });
