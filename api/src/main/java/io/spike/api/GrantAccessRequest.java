@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record GrantAccessRequest(String subject, String path,
-    @JsonField(oneOf = {"reader", "editor", "encrypter", "user", "owner", "rotator"}) String level,
+    @JsonField(oneOf = {"reader", "proposer", "editor", "encrypter", "user", "owner", "rotator"}) String level,
     @OmitEmpty @Nullable TimeLimit timeLimit, @OmitEmpty long forSeconds, @OmitEmpty boolean permanent) {
 
   /** A grant without a time limit. */

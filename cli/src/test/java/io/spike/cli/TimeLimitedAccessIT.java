@@ -73,6 +73,7 @@ class TimeLimitedAccessIT {
     assertThat(endIn(granted)).isBetween(Instant.now().plus(Duration.ofDays(13)), Instant.now().plus(Duration.ofDays(14)));
     assertThat(access.canRead(token, "audit/db")).isTrue();
     assertThat(access.run(0, "access list audit/")).contains(endIn(granted).toString(), "yearly");
+    assertThat(access.run(0, "access list audit/ --csv")).contains("active," + endIn(granted) + ",,yearly");
 
     access.nexus.admin.audit().storage();
     String position = String.valueOf(access.nexus.admin.position());

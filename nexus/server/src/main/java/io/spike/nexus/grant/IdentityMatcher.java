@@ -103,10 +103,14 @@ record IdentityMatcher(AccessEvaluator evaluator, VisibleIssuers issuers) {
         : Optional.empty();
   }
 
+  /** Whether a policy allows a request to some caller. */
+  static boolean covers(ActivePolicy policy, AccessRequest request) {
+    return policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission());
+  }
+
   /** Whether a policy may allow any of the identities a request on a path that stands for an operation. */
   boolean mayAllow(List<SubjectIdentity> identities, ActivePolicy policy, AccessRequest request) {
-    if (!policy.text().permits(request.permission()) || !policy.appliesTo(request.path(), request.permission())
-        || !evaluator.stateOf(policy, request.path()).countsAsAccess()) {
+    if (!covers(policy, request) || !evaluator.stateOf(policy, request.path()).countsAsAccess()) {
       return false;
     }
     AccessEvaluator assumed = evaluator.assuming(Optional.of(policy));
