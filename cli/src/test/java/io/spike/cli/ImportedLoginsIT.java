@@ -99,19 +99,22 @@ class ImportedLoginsIT {
       move.appRole("terraform", "auth/token/create update");
       move.appRole("admin", "auth/* update");
       move.appRole("denied", "auth/* update", "auth/token/create* deny");
+      move.appRole("orphans", "auth/token/create-orphan update");
       move.appRole("batch", "auth/token/create update");
       move.vault.write("auth/approle/role/batch", "{'token_type':'batch'}");
       move.appRole("entity", "secret/data/* read");
       move.withAlias("entity", "{'name':'entity','policies':['terraform']}", "approle", "entity");
 
-      move.run();
+      Shell.Result report = move.run();
 
       // Vault's API does not know the restriction, and must keep it.
       move.spike.write("auth/approle/role/reader", "{'secret_id_ttl':0}");
       for (Session side : List.of(move.vault, move.spike)) {
-        assertThat(List.of("reader", "terraform", "admin", "denied", "batch", "entity"))
+        assertThat(List.of("reader", "terraform", "admin", "denied", "orphans", "batch", "entity"))
             .filteredOn(role -> canCreateToken(side, role)).containsExactly("terraform", "admin", "entity");
       }
+      assertThat(VaultMove.rows(report, "warnings")).filteredOn(row -> row.contains("create-orphan")).singleElement()
+          .asString().endsWith(": approle/admin, approle/orphans");
 
       move.policy("terraform", "secret/data/* read");
       assertThat(VaultMove.rows(move.run(), "notCarried"))
@@ -245,6 +248,7 @@ class ImportedLoginsIT {
       assertThat(report.exitCode()).isEqualTo(5);
       assertThat(VaultMove.rows(report, "differences")).satisfiesExactly(
           row -> assertThat(row).startsWith("wider | pod tokens of issuer eks"),
+          row -> assertThat(row).startsWith("wider | token creation of role ci/default"),
           row -> assertThat(row).startsWith("different | default role of auth method ci/"));
 
       move.runInTenant("auth issuer update eks --expiry-claim warnafter");

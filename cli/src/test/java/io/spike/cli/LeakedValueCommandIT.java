@@ -8,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.spike.api.IncidentItem;
+import io.spike.api.IncidentRequest;
 import io.spike.api.Limits;
+import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -101,8 +105,15 @@ class LeakedValueCommandIT {
     String leaked = tokens.logIn("ci");
     String other = tokens.logIn("ci");
     String child = tokens.create(leaked, "{}");
+    String ended = tokens.logIn("ci");
+    run("auth revoke-tokens --accessor " + tokens.post("auth/token/lookup-self", "", ended, "data", "accessor"), 0);
 
-    String printed = search("level=debug token=" + leaked, "--reason log", 0).out();
+    String printed = search("level=debug token=" + leaked + " previous=" + ended, "--reason log", 0).out();
+    try (SpikeClient client = nexus.client("spike/pilot/scope/tenants/" + tenant)) {
+      assertThat(client.call(IncidentEndpoints.GET_INCIDENT, new IncidentRequest(tenant + "/1", "", "")).items())
+          .flatMap(IncidentItem::accessors).as("what the console offers to revoke")
+          .containsExactly(tokens.post("auth/token/lookup-self", "", leaked, "data", "accessor"));
+    }
     assertThat(printed).doesNotContain(leaked, "revoke-tokens " + root);
     String command = printed.replaceFirst("(?s).*spike (auth revoke-tokens --accessor \\S+).*", "$1");
     run(command.substring(0, command.length() - 8), ExitCode.USAGE);

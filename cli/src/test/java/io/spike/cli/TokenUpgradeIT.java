@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.line.ExitCode;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -35,7 +36,16 @@ class TokenUpgradeIT {
       await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(check(nexus))
           .contains("issuer-loses-token-creation", "role update approle terraform").doesNotContain("'web'"));
       assertThat(nexus.shell().run("operator upgrade finalize --yes").exitCode()).isNotZero();
-      nexus.run("auth role update approle terraform --token-creation allow --yes", "operator upgrade finalize --yes");
+      assertThat(nexus.sendVault("POST", "auth/token/revoke", "{'token':'" + tokens.logIn("web") + "'}", web).body())
+          .contains("stay valid");
+      HttpResponse<String> logout = nexus.sendVault("POST", "auth/token/revoke-self", "", tokens.logIn("web"));
+      assertThat(logout.statusCode()).isEqualTo(204);
+      assertThat(logout.headers().firstValue("X-Spike-Message").orElse("")).contains("stay valid");
+
+      nexus.run("auth role update approle terraform --token-creation allow --yes");
+      assertThat(nexus.shell().run("auth issuer get approle").out()).contains("TOKEN CREATION")
+          .containsPattern("(?m)^terraform .* allow$").containsPattern("(?m)^web .* default$");
+      nexus.run("operator upgrade finalize --yes");
 
       assertThat(check(nexus)).doesNotContain("token-creation");
       assertThat(nexus.sendVault("POST", "auth/token/create", "{}", web).statusCode()).isEqualTo(403);

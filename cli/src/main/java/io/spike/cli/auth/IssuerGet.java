@@ -92,8 +92,6 @@ final class IssuerGet extends ClusterVerb {
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
         {"Issuer:", issuer.issuer()}, {"Missing iss:", issuer.allowMissingIss() ? "allowed" : ""},
         {"Expiry claim:", issuer.expireAtWarnAfter() ? "warnafter" : ""}, {"Default role:", issuer.defaultRole()},
-        {"Token creation:", issuer.roles().stream().filter(IssuerRole::canCreateTokens).map(IssuerRole::name)
-            .collect(Collectors.joining(", "))},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
@@ -111,11 +109,11 @@ final class IssuerGet extends ClusterVerb {
     }
     settings.print(out);
     out.println();
-    Table roles = new Table("ROLE", "SPIFFE ID", "BOUND CLAIMS", "TOKEN TYPE", "TTL", "MAX TTL");
+    Table roles = new Table("ROLE", "SPIFFE ID", "BOUND CLAIMS", "TOKEN TYPE", "TTL", "MAX TTL", "TOKEN CREATION");
     for (IssuerRole role : issuer.roles()) {
       roles.row(role.name(), role.spiffeId(), role.boundClaims().isEmpty() ? "-" : formatClaims(role.boundClaims()),
           role.tokenType().isEmpty() ? "default" : role.tokenType(), formatTtl(role.ttlSeconds()),
-          formatTtl(role.maxTtlSeconds()));
+          formatTtl(role.maxTtlSeconds()), role.tokenCreation().isEmpty() ? "default" : role.tokenCreation());
     }
     roles.print(out);
     if (issuer.isAppRole())

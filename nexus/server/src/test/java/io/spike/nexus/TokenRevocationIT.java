@@ -192,6 +192,19 @@ class TokenRevocationIT {
   }
 
   @Test
+  void tenantSeesOperatorsUseOfAccessors(TestCluster cluster) throws Exception {
+    Fixture tenant = new Fixture(cluster, "accessor-audit");
+    tenant.post(tenant.admin.client(), 200, "auth/token/renew-accessor", tenant.accessorOf(tenant.logIn("svid")));
+    tenant.admin.ok(AuthEndpoints.REVOKE_TOKEN.target(), tenant.accessorOf(tenant.logIn("approle")));
+
+    TestCluster.await("both requests are recorded",
+        () -> cluster.node(cluster.leader()).journalBacklog().bytes() == 0);
+    assertThat(tenant.pilot.query("{'operation':'token change','actor':'" + TestCluster.SUPERUSER + "'}").records())
+        .extracting(AuditRecord::path).containsExactly("tenants/accessor-audit/auth/approle:web",
+            "tenants/accessor-audit/auth/token/spike.ist/tenant/accessor-audit/web");
+  }
+
+  @Test
   void tokenCannotCreateOrphan(TestCluster cluster) throws Exception {
     Fixture tenant = new Fixture(cluster, "no-orphans");
     RawHttps holder = tenant.holder(tenant.logIn("svid"));

@@ -68,7 +68,8 @@ final class IssuerSettingsImporter {
       compare(stored, defaultRoleItem(stored), stored.effectiveDefaultRole(), defaultRoleOf(method),
           issuer -> issuer.toBuilder().defaultRole(method.defaultRole()).build());
     for (IssuerRole role : rolesInSource(method)) {
-      stored.findRole(role.name()).map(old -> old.canCreateTokens() ? IssuerRole.ALLOW : IssuerRole.DENY)
+      stored.findRole(role.name()).map(IssuerRole::tokenCreation)
+          .filter(old -> !old.isEmpty() || role.canCreateTokens()).map(old -> old.isEmpty() ? "default" : old)
           .ifPresent(old -> compare(stored, tokenCreationItem(stored, role), old, role.tokenCreation(),
               issuer -> IssuerParts.withRoles(issuer,
                   issuer.findRole(role.name()).map(here -> here.withTokenCreation(role.tokenCreation())).stream()
@@ -97,6 +98,17 @@ final class IssuerSettingsImporter {
       issuer.findRole(role.name()).map(IssuerRole::tokenCreation).filter(role.tokenCreation()::equals)
           .ifPresent(here -> run.provenance().add(Provenance.LOGINS, tokenCreationItem(issuer, role), here));
     }
+    List<String> wider = rolesLackingDenial(issuer, method).stream().map(IssuerRole::name).toList();
+    if (!wider.isEmpty())
+      run.report().warn("issuer " + issuer.name(), "below feature level 8, these roles can create tokens here, but not"
+          + " in the source: " + String.join(", ", wider) + "; deny that for each, as in 'spike auth role update "
+          + issuer.name() + " " + wider.getFirst() + run.target().tenantFlag() + " --token-creation deny'");
+  }
+
+  /** The roles that cannot create tokens in the source, and for which that depends on the feature level here. */
+  private List<IssuerRole> rolesLackingDenial(Issuer issuer, ConvertedMethod method) {
+    return rolesInSource(method).stream().filter(role -> !role.canCreateTokens()
+        && issuer.findRole(role.name()).filter(here -> here.tokenCreation().isEmpty()).isPresent()).toList();
   }
 
   /** Adds the differences that an import leaves in place. The warnings of {@link #finish} name their repairs. */
@@ -108,6 +120,9 @@ final class IssuerSettingsImporter {
     if (method.issuer() != null && method.issuer().expireAtWarnAfter() && !stored.expireAtWarnAfter())
       report.add(VerifyReport.Result.WIDER, "pod tokens of issuer " + stored.name(),
           "a deleted pod's default token logs in for up to a year");
+    rolesLackingDenial(stored, method).forEach(role -> report.add(VerifyReport.Result.WIDER,
+        tokenCreationItem(stored, role),
+        "Vault denies it; here the role does not mention it, which allows it below feature level 8"));
   }
 
   private static String defaultRoleItem(Issuer issuer) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lets a converted role create tokens only if the source allows that to all of the role's logins. */
 record TokenCreation(VaultPolicies policies, VaultIdentities identities, ImportReport report) {
@@ -26,6 +27,32 @@ record TokenCreation(VaultPolicies policies, VaultIdentities identities, ImportR
   }
 
   private boolean isAllowedByPolicies(VaultRole role) {
+    TokenPolicies names = policiesOf(role);
+    // Without the source's identities, any token may have any policy.
+    if (TokenAccess.isGranted(
+        new VaultAcl(rules(names.certain), rules(identities.isComplete() ? names.optional : policies.all().keySet()))))
+      return true;
+    if (policies.all().isEmpty() || mayGrant(names, TokenAccess.CREATE))
+      report.warn("token creation of role " + role.fullName(),
+          "Vault may allow it to some logins or under conditions, so a"
+              + " new role denies it; to allow it to all, run 'spike auth role update' with --token-creation allow");
+    return false;
+  }
+
+  /** Warns about the roles whose clients may depend on orphans. */
+  void reportOrphanCreators(List<ConvertedMethod> methods) {
+    List<String> names = methods.stream().flatMap(method -> method.roles().stream())
+        .filter(role -> mayGrant(policiesOf(role), TokenAccess.CREATE_ORPHAN)).map(VaultRole::fullName).sorted()
+        .toList();
+    if (!names.isEmpty())
+      report.warn("orphan tokens", "a token gets 400 from " + TokenAccess.CREATE_ORPHAN + " here, so create a child or"
+          + " log in instead. Vault may allow it to these roles: " + String.join(", ", names));
+  }
+
+  /** The names of the policies that all tokens of a role have, and of those that only some have. */
+  private record TokenPolicies(Set<String> certain, Set<String> optional) {}
+
+  private TokenPolicies policiesOf(VaultRole role) {
     String accessor = role.method().accessor();
     Set<String> certain = new HashSet<>(role.policies());
     Set<String> optional = new HashSet<>();
@@ -36,19 +63,12 @@ record TokenCreation(VaultPolicies policies, VaultIdentities identities, ImportR
       (role.hasOneEntity() ? certain : optional).addAll(entity.policies());
       identities.possibleGroupsOf(entity).forEach(group -> optional.addAll(group.policies()));
     }
-    // Without the source's identities, any token may have any policy.
-    if (TokenAccess
-        .isGranted(new VaultAcl(rules(certain), rules(identities.isComplete() ? optional : policies.all().keySet()))))
-      return true;
-    if (policies.all().isEmpty() || mayGrant(certain) || optional.stream().map(Set::of).anyMatch(this::mayGrant))
-      report.warn("token creation of role " + role.fullName(),
-          "Vault may allow it to some logins or under conditions, so a"
-              + " new role denies it; to allow it to all, run 'spike auth role update' with --token-creation allow");
-    return false;
+    return new TokenPolicies(certain, optional);
   }
 
-  private boolean mayGrant(Set<String> policyNames) {
-    return TokenAccess.isPossible(new VaultAcl(rules(policyNames), List.of()));
+  private boolean mayGrant(TokenPolicies names, String path) {
+    return Stream.concat(Stream.of(names.certain), names.optional.stream().map(Set::of))
+        .anyMatch(each -> TokenAccess.isPossible(new VaultAcl(rules(each), List.of()), path));
   }
 
   private List<AclRule> rules(Set<String> policyNames) {

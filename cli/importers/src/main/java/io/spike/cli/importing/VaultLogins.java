@@ -42,7 +42,9 @@ record VaultLogins(VaultListing source, VaultScope scope, VaultPolicies policies
           "in the source, their logins may need MFA or be disabled; let the token read identity/, and import with --prune");
     TokenSettings.reportShorterLifetimes(converted.stream().flatMap(method -> method.roles().stream()).toList(),
         report);
-    return converted.stream().map(new TokenCreation(policies, identities, report)::applyTo).toList();
+    TokenCreation creation = new TokenCreation(policies, identities, report);
+    creation.reportOrphanCreators(converted);
+    return converted.stream().map(creation::applyTo).toList();
   }
 
   private Optional<ConvertedMethod> convert(VaultAuthMethod method, IssuerOverrides overrides)

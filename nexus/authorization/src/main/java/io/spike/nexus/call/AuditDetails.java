@@ -9,6 +9,7 @@ public final class AuditDetails {
   private boolean namesDecrypted;
   private boolean recordedByEntry;
   private long version;
+  private String subject = "";
   private String rule = "";
   private String tenant = "";
 
@@ -31,6 +32,16 @@ public final class AuditDetails {
 
   public boolean isRecordedByEntry() {
     return recordedByEntry;
+  }
+
+  /** Names what the call is about, if only the service can tell. */
+  public void setSubject(String path) {
+    subject = path;
+  }
+
+  /** Empty if the subject of the request applies. */
+  public String subject() {
+    return subject;
   }
 
   public void setVersionRead(long number) {

@@ -35,14 +35,14 @@ public final class UpgradeChecks {
   private final LogReader reader;
   private final RaftNode raft;
   private final Issuers issuers;
-  private final AuditIndex index;
+  private final TokenCreatorSearch tokenCreators;
 
   public UpgradeChecks(EventStore store, LogReader reader, RaftNode raft, Issuers issuers, AuditIndex index) {
     this.store = store;
     this.reader = reader;
     this.raft = raft;
     this.issuers = issuers;
-    this.index = index;
+    this.tokenCreators = new TokenCreatorSearch(index);
   }
 
   /** @param firstTenant the number of the page's first tenant; the page of the system tenant also covers the nodes */
@@ -51,7 +51,7 @@ public final class UpgradeChecks {
     return reader.read(call, view -> {
       List<UpgradeFinding> findings = new ArrayList<>();
       peers.forEach(peer -> checkNode(peer).ifPresent(findings::add));
-      TokenCreationCheck creation = new TokenCreationCheck(store, index, issuers, findings::add);
+      TokenCreationCheck creation = new TokenCreationCheck(store, tokenCreators, issuers, findings::add);
       int tenant = firstTenant;
       int last = view.state().largestTenant();
       for (int policies = 0; tenant <= last && tenant - firstTenant < PAGE_TENANTS
@@ -66,7 +66,7 @@ public final class UpgradeChecks {
   int countUnsafeSettings() {
     List<UpgradeFinding> findings = new ArrayList<>();
     LogState view = store.state();
-    checkSettings(view, 0, "", new TokenCreationCheck(store, index, issuers, findings::add), findings);
+    checkSettings(view, 0, "", new TokenCreationCheck(store, tokenCreators, issuers, findings::add), findings);
     new DeletedNewestVersions(store, view, 0, "", findings::add).check();
     requireUnsealed();
     return (int) findings.stream().filter(UpgradeFinding::holds).count();
@@ -141,7 +141,7 @@ public final class UpgradeChecks {
     }
     for (Issuer issuer : issuers.definitions(tenant)) {
       rules.checkIssuer(issuer, issuers.warnings(issuer));
-      creation.check(issuer);
+      creation.check(tenant, issuer);
       rules.checkBlocks(issuer, issuers.sourcesOfPendingBlocks(issuer));
     }
     return policies.size();

@@ -5,6 +5,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.store.EventStore;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,7 +39,9 @@ public final class TokenAccessors {
   /** Like {@link Tokens#renew}. */
   public Optional<TokenDetails> renew(Call call, String accessor, long requested) throws Exception {
     String text = resolve(call, accessor).orElse(null);
-    return text == null ? Optional.empty() : describe(text, tokens.renew(call, text, requested));
+    return text == null
+        ? Optional.empty()
+        : describe(text, tokens.renew(call, prepareAudit(call, text), text, requested));
   }
 
   /** Returns the token's claims, also if it had already ended; empty if no token has this accessor. */
@@ -47,7 +50,7 @@ public final class TokenAccessors {
     if (text == null) {
       return Optional.empty();
     }
-    tokens.revoke(call, text);
+    tokens.revoke(call, prepareAudit(call, text), text);
     return tokens.parse(text);
   }
 
@@ -73,11 +76,33 @@ public final class TokenAccessors {
   }
 
   private boolean canRevokeAll(Call call, Token token) {
+    return call.principal().scope().map(Scope::tenant).map(tenantOf(token)::equals).orElse(true)
+        && call.permissions().allowsIgnoringTenantState(Operation.TOKEN_REVOKE, resourceOf(token), store.state());
+  }
+
+  /**
+   * The log entry names only the caller and the token's hash. A change to someone else's token therefore also keeps an
+   * access record, which names that identity and belongs to its tenant.
+   */
+  private Cause prepareAudit(Call call, String text) {
+    Token token = tokens.parse(text).orElseThrow();
+    if (hasIdentityOf(call.principal().credential(), token)) {
+      return Cause.request(call);
+    }
     Credential.Login login = token.login();
-    String tenant = login == null ? revocations.tenantOf(token.id()) : token.tenant();
-    return call.principal().scope().map(Scope::tenant).map(tenant::equals).orElse(true)
-        && call.permissions().allowsIgnoringTenantState(Operation.TOKEN_REVOKE,
-            login == null ? revocations.resource(token.id()) : IssuerNames.resource(tenant, login.issuer()),
-            store.state());
+    String resource = resourceOf(token);
+    call.audit().setSubject(login == null ? resource : resource + ":" + login.subject());
+    call.audit().setAllowedBy(
+        call.permissions().allowingRule(Operation.TOKEN_REVOKE, resource, store.state()).orElse(""), tenantOf(token));
+    return Cause.sideEffect(call);
+  }
+
+  private String tenantOf(Token token) {
+    return token.login() == null ? revocations.tenantOf(token.id()) : token.tenant();
+  }
+
+  private String resourceOf(Token token) {
+    Credential.Login login = token.login();
+    return login == null ? revocations.resource(token.id()) : IssuerNames.resource(token.tenant(), login.issuer());
   }
 }

@@ -499,6 +499,10 @@ public final class Tokens {
    * @param requested the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
    */
   public Optional<Token> renew(Call call, String text, long requested) throws Exception {
+    return renew(call, Cause.request(call), text, requested);
+  }
+
+  Optional<Token> renew(Call call, Cause cause, String text, long requested) throws Exception {
     Optional<ValidToken> valid = findValid(text);
     if (valid.isEmpty()) {
       return Optional.empty();
@@ -513,23 +517,32 @@ public final class Tokens {
     }
     long ttl = requested == 0 || token.type() == Token.Type.PERIODIC ? creationTtl(text) : requested;
     long expiresAt = Math.min(Clocks.nanos(clock) + grantedTtl(limits.capTtl(ttl)), requireTimeLeft(token));
-    return writeExpiry(call, text, expiresAt) ? Optional.of(token.withExpiresAt(expiresAt)) : Optional.empty();
+    return writeExpiry(call, cause, text, expiresAt) ? Optional.of(token.withExpiresAt(expiresAt)) : Optional.empty();
   }
 
   /** Revokes a token, and so its children, on all nodes; an invalid token stays invalid. */
   public void revoke(Call call, String text) throws Exception {
-    Optional<Token> token;
-    try {
-      token = find(text);
-    } catch (TenantClosedException _) {
-      // Its issuer cannot be read while the tenant is sealed, but the revocation is stored in the system tenant.
-      token = parse(text);
-    }
-    if (token.isPresent()) {
-      if (token.get().type() == Token.Type.BATCH) {
+    revoke(call, Cause.request(call), text);
+  }
+
+  void revoke(Call call, Cause cause, String text) throws Exception {
+    if (mayStillWork(text)) {
+      if (parse(text).filter(token -> token.type() == Token.Type.BATCH).isPresent()) {
         throw Failure.badRequest("batch tokens cannot be revoked");
       }
-      writeExpiry(call, text, 0);
+      writeExpiry(call, cause, text, 0);
+    }
+  }
+
+  /** An expiry is not final: this node's clock may be ahead, or a renewal may be about to commit. */
+  private boolean mayStillWork(String text) throws Exception {
+    try {
+      return find(text).isPresent()
+          || (parse(text).filter(token -> token.maxExpiresAt() > Clocks.nanos(clock) - MAX_TTL.toNanos()).isPresent()
+              && List.of(EXPIRED_REASON, DenialReason.TOKEN_ANCESTOR_ENDED.code()).contains(invalidReason(text)));
+    } catch (TenantClosedException _) {
+      // Its issuer cannot be read while the tenant is sealed, but the revocation is stored in the system tenant.
+      return parse(text).isPresent();
     }
   }
 
@@ -541,8 +554,8 @@ public final class Tokens {
   }
 
   /** Returns false if the token was revoked meanwhile, which is irreversible. */
-  private boolean writeExpiry(Call call, String text, long expiresAt) throws Exception {
-    return updater.update(Cause.request(call), () -> {
+  private boolean writeExpiry(Call call, Cause cause, String text, long expiresAt) throws Exception {
+    return updater.update(cause, () -> {
       StoredRecord<TokenExpiry> old = record(hash(text));
       return old.value().filter(stored -> stored.expiresAt() == 0).isPresent()
           ? Plan.unchanged(expiresAt == 0)

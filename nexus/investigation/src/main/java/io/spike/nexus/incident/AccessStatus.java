@@ -178,7 +178,8 @@ record AccessStatus(ScanContext scan) {
     return Status.of(State.EXPOSED, name, detail,
         valid.size() > MAX_REVOKE_COMMANDS
             ? List.of("spike auth revoke-tokens " + ShellWord.of(name))
-            : valid.stream().map(accessor -> "spike auth revoke-tokens --accessor " + accessor).toList());
+            : valid.stream().map(accessor -> "spike auth revoke-tokens --accessor " + accessor).toList())
+        .withValidAccessors(valid);
   }
 
   /** The finding's last time is the latest at which such a token can have been issued. */

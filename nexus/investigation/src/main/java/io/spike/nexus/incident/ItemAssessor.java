@@ -138,7 +138,7 @@ final class ItemAssessor {
         origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
         finding.actor(), finding.count(), instant(finding.first()), instant(finding.last()), status.version(),
         status.keys(), basis, resolution, List.of(), false,
-        item.kind() == Kind.TOKENS && state == State.EXPOSED ? List.copyOf(finding.accessors()) : List.of());
+        state == State.EXPOSED ? status.validAccessors() : List.of());
   }
 
   private IncidentEvent describe(Evidence evidence) {

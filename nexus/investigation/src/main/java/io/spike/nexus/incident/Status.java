@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param version of a secret
  */
 record Status(State state, String name, String detail, List<String> commands, @Nullable Evidence evidence, long version,
-    List<String> keys) {
+    List<String> keys, List<String> validAccessors) {
 
   static Status of(State state, String name, String detail, List<String> commands) {
-    return new Status(state, name, detail, commands, null, 0, List.of());
+    return new Status(state, name, detail, commands, null, 0, List.of(), List.of());
   }
 
   static Status exposed(String name, String detail, String... commands) {
@@ -24,14 +24,19 @@ record Status(State state, String name, String detail, List<String> commands, @N
 
   /** @param detail what the subject did */
   static Status resolved(String name, String detail, Evidence evidence) {
-    return new Status(State.RESOLVED, name, detail, List.of(), evidence, 0, List.of());
+    return new Status(State.RESOLVED, name, detail, List.of(), evidence, 0, List.of(), List.of());
   }
 
   Status withVersion(long number, List<String> exposedKeys) {
-    return new Status(state, name, detail, commands, evidence, number, exposedKeys);
+    return new Status(state, name, detail, commands, evidence, number, exposedKeys, validAccessors);
+  }
+
+  /** @param accessors those of the item's tokens that still work */
+  Status withValidAccessors(List<String> accessors) {
+    return new Status(state, name, detail, commands, evidence, version, keys, accessors);
   }
 
   Status withAdvice(String advice) {
-    return new Status(state, name, detail + advice, commands, evidence, version, keys);
+    return new Status(state, name, detail + advice, commands, evidence, version, keys, validAccessors);
   }
 }

@@ -95,13 +95,17 @@ final class RequestContext {
     return call == null || call.audit().allowedBy().isEmpty() ? rule : call.audit().allowedBy();
   }
 
+  private String subject() {
+    return call == null || call.audit().subject().isEmpty() ? subject : call.audit().subject();
+  }
+
   /** The access record for a response; empty if the caller was denied or nothing was executed. */
   Optional<AccessEvent> accessEvent(HttpResponse response, Instant deadline) {
     return permissions == null || caller == null || response.reason() != null
         ? Optional.empty()
         : Optional.of(
             new AccessEvent(permissions,
-                new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
+                new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject(),
                 id.value(), startTime,
                 response.status() < MIN_ERROR_STATUS ? "" : errorCode(response),
                 call == null || response.status() >= MIN_ERROR_STATUS ? 0 : call.audit().versionRead(),
@@ -122,7 +126,7 @@ final class RequestContext {
     LogPosition position = response.position();
     return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in),
         in.address(),
-        action, target, subject, access == null ? "" : access.tenant(), response.status(), failed ? "" : rule(),
+        action, target, subject(), access == null ? "" : access.tenant(), response.status(), failed ? "" : rule(),
         failed ? error(response) : "",
         position == null ? "" : position.toString(), presenter, access == null ? "" : access.principal().login());
   }

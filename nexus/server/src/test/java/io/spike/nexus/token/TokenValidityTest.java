@@ -132,6 +132,29 @@ class TokenValidityTest {
   }
 
   @Test
+  void nodeWithFastClockStillRevokes(@TempDir Path directory) throws Exception {
+    try (TokenFixture fast = new TokenFixture(directory)) {
+      Tokens.Lifetime lifetime = new Tokens.Lifetime(SERVICE, 0, 0);
+      String token = fast.issue(workload);
+      String parent = fast.issue(workload);
+      fast.advance(DEFAULT_TTL.dividedBy(2));
+      String child = fast.tokens
+          .createChild(fast.tokens.credential(parent).orElseThrow(), Optional.of(parent), lifetime, false)
+          .orElseThrow().text();
+
+      fast.setClockLag(DEFAULT_TTL.dividedBy(-2));
+      fast.revoke(token);
+      fast.revoke(child);
+
+      fast.setClockLag(ZERO);
+      assertThat(List.of(token, child, parent)).map(text -> fast.tokens.find(text).isPresent())
+          .containsExactly(false, false, true);
+      fast.advance(Tokens.MAX_TTL.multipliedBy(2));
+      assertThat(fast.writesOf(() -> fast.revoke(parent))).as("long after its maximum TTL").isEmpty();
+    }
+  }
+
+  @Test
   void revocationReachesRunningRequest() throws Exception {
     Credential login = node.newLogin();
     String token = node.issue(login);

@@ -3,9 +3,12 @@ package io.spike.cli.importing.acl;
 import java.util.List;
 import java.util.Optional;
 
-/** What Vault's rules say about creating tokens. Both endpoints count, because every created token is an orphan here. */
+/** What Vault's rules say about creating tokens. Here a token can create only children, and no orphans. */
 public final class TokenAccess {
-  private static final List<String> PATHS = List.of("auth/token/create", "auth/token/create-orphan");
+  public static final String CREATE = "auth/token/create";
+  public static final String CREATE_ORPHAN = "auth/token/create-orphan";
+
+  private static final List<String> PATHS = List.of(CREATE, CREATE_ORPHAN);
   private static final String CAPABILITY = "update";
 
   private TokenAccess() {}
@@ -19,14 +22,13 @@ public final class TokenAccess {
     return PATHS.stream().map(PathGlob::literal).anyMatch(rule.reach()::overlaps);
   }
 
-  /** Whether all tokens with these rules may create tokens. */
+  /** Whether all tokens with these rules may create children. */
   public static boolean isGranted(VaultAcl acl) {
-    return PATHS.stream().map(PathGlob::literal).map(PathRange::of)
-        .anyMatch(acl.granted(CAPABILITY, Optional::of)::covers);
+    return acl.granted(CAPABILITY, Optional::of).covers(PathRange.of(PathGlob.literal(CREATE)));
   }
 
-  /** Whether some tokens with these rules may. */
-  public static boolean isPossible(VaultAcl acl) {
-    return PATHS.stream().anyMatch(acl.possible(CAPABILITY, Optional::of)::mayContain);
+  /** Whether some tokens with these rules may use this endpoint. */
+  public static boolean isPossible(VaultAcl acl, String path) {
+    return acl.possible(CAPABILITY, Optional::of).mayContain(path);
   }
 }

@@ -59,9 +59,8 @@ final class LoginRoutes {
         (call, request) -> routes.renew(call, request,
             ownToken(request).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
     Route<?> revoke = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
-        (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
-    Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
-        (call, request) -> routes.revoke(call, request, ownToken(request)));
+        (call, request) -> routes.revoke(call, request, requiredToken(request)));
+    Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::revokeSelf);
     Route<?> revokeOrphan = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::revokeInsteadOfOrphaning);
     Route<?> lookupAccessor = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::lookupByAccessor);
     Route<?> renewAccessor = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, routes::renewByAccessor);
@@ -190,11 +189,28 @@ final class LoginRoutes {
         Math.min(renewed.token().expiresAt() - requestedAt, tokens.grantedTtl(0)));
   }
 
-  private HttpResponse revoke(Call call, VaultRequest request, Optional<String> tokenText) throws Exception {
-    if (tokenText.isPresent()) {
-      tokens.revoke(call, tokenText.get());
+  private HttpResponse revoke(Call call, VaultRequest request, String tokenText) throws Exception {
+    tokens.revoke(call, tokenText);
+    if (mayLeaveChildren(tokenText)) {
+      request.warn(TokenAccessors.CHILDREN_MAY_SURVIVE);
     }
     return VaultEnvelope.emptySuccess(call, request, null);
+  }
+
+  /** Warns in a header, because a warning in the body would change the status of every routine logout from 204. */
+  private HttpResponse revokeSelf(Call call, VaultRequest request) throws Exception {
+    Optional<String> text = ownToken(request);
+    if (text.isPresent()) {
+      tokens.revoke(call, text.get());
+    }
+    HttpResponse response = VaultEnvelope.emptySuccess(call, request, null);
+    return text.filter(this::mayLeaveChildren).isPresent()
+        ? response.withWarning(TokenAccessors.CHILDREN_MAY_SURVIVE)
+        : response;
+  }
+
+  private boolean mayLeaveChildren(String tokenText) {
+    return tokens.parse(tokenText).filter(token -> !token.ancestry().isTracked()).isPresent();
   }
 
   /** A child names its ancestors, so it cannot be detached from them. */
@@ -203,7 +219,7 @@ final class LoginRoutes {
     if (tokens.parse(text).filter(Token::isRevocableWithChildren).isPresent()) {
       request.warn("any children of the token are revoked with it, and do not become orphans");
     }
-    return revoke(call, request, Optional.of(text));
+    return revoke(call, request, text);
   }
 
   private HttpResponse revokeByAccessor(Call call, VaultRequest request) throws Exception {
