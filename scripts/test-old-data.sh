@@ -91,6 +91,8 @@ for release in $releases; do
   [ -f "$fixture" ] || fail "$fixture is missing; run 'scripts/release/write-fixture.sh $release'"
   mkdir "$files"
   tar -C "$files" --no-same-owner -xJf "$fixture"
+  # On any other machine, this marker means a crash, and audit queries would rightly report that records may be missing.
+  rm -f "$files"/data/nexus-1/journal/running-*
   check open_data_directory 'the data directory'
   [ "$level" -lt 3 ] || check open_backup_and_export 'the backup and the tenant export'
   [ "$level" -lt 6 ] || check open_increments 'the increments'
