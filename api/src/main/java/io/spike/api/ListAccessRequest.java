@@ -5,7 +5,13 @@ package io.spike.api;
  *
  * @param subject as in {@link GrantAccessRequest}; empty for everyone
  * @param path as in {@link GrantAccessRequest}; empty for everything that the caller administers or audits
+ * @param allHolders lists every holder of an entry, not only the first 100
  */
 @Json(required = {})
 @OmitEmpty
-public record ListAccessRequest(String subject, String path) {}
+public record ListAccessRequest(String subject, String path, boolean allHolders) {
+
+  public ListAccessRequest(String subject, String path) {
+    this(subject, path, false);
+  }
+}

@@ -130,7 +130,7 @@ class AccessCommandsIT {
         policy + "unrelated --group chain:dev --path-pattern ^secret-id:relay/idle$");
     String token = access.logIn("lea@chain.test", "leads");
     for (String role : List.of("deploy", "oncall"))
-      token = logInWithNewSecretId(token, role);
+      token = logInWithNewSecretId(token, "relay", role);
     assertThat(access.canRead(token, "tenants/chain/app/db")).isTrue();
 
     assertThat(access.run(9, "access revoke lea@chain.test tenants/chain/")).contains("policy second, possible");
@@ -154,11 +154,73 @@ class AccessCommandsIT {
     assertThat(access.run(0, "access list tenants/chain/")).doesNotContain("leads");
   }
 
-  private static String logInWithNewSecretId(String token, String role) {
-    String created = access.send(token, "", "POST auth/relay/role/" + role + "/secret-id", Map.of()).body();
-    String roleId = access.nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest("", "relay")).issuers()
+  @Test
+  void csvHasAllHoldersAndTableSaysWhenItOmitsSome() throws Exception {
+    createTeam("many");
+    access.apply("{kind: Issuer, name: bots, type: approle, roles: [{name: bot, spiffeId: /many-bot}]}");
+    access.nexus.run("policy create --name many --spiffe-id-pattern ^spiffe://spike\\.ist/many(-bot|/.*)$"
+        + " --permissions read --path-pattern ^tenants/many/.*$",
+        "policy create --name bots --group many:ops --permissions put --path-pattern ^secret-id:bots/bot$");
+    // The bot is found twice, as a role and as an identity, but is one holder.
+    logInWithNewSecretId(access.logIn("p0@many.test", "ops"), "bots", "bot");
+    for (int i = 1; i <= 100; i++)
+      access.logIn("p" + i + "@many.test");
+    access.run(0, "access list p0@many.test tenants/many/");
+
+    assertThat(access.run(0, "access list tenants/many/")).contains("and others");
+    String csv = access.run(0, "access list tenants/many/ --csv");
+    assertThat(csv).doesNotContain("and others");
+    for (int i = 0; i <= 100; i++)
+      assertThat(csv).contains(",many:p" + i + "@many.test,read,");
+  }
+
+  @Test
+  void csvOfSubjectHasItsReads() throws Exception {
+    createTeam("reads");
+    access.run(0, "access grant ann@reads.test tenants/reads/ --as reader");
+    assertThat(access.canRead(access.logIn("ann@reads.test"), "tenants/reads/app/db")).isTrue();
+    assertThat(access.run(0, "access list ann@reads.test tenants/reads/ --csv"))
+        .containsPattern("\r\nann@reads.test,,,tenants/reads/app/db,,,\\d{4}-[^,]+,read,,,\r\n");
+  }
+
+  @Test
+  void pilotSeesIndirectAccessButNotItsSystemPolicies() throws Exception {
+    createTeam("mine");
+    access.apply("{kind: Issuer, name: mine-apps, type: approle, roles: [{name: job, spiffeId: /mine-apps/job}]}");
+    access.run(0, "access grant mine-apps:job tenants/mine/ --as reader");
+    String policy = "policy create --group mine:rival --permissions write --name ";
+    access.nexus.run(policy + "rival-ids --path-pattern ^secret-id:mine-apps/job$",
+        policy + "rival-acl --path-pattern ^spike/system/acl$");
+    try {
+      access.logIn("eve@mine.test", "rival");
+      for (String subject : List.of("eve@mine.test ", ""))
+        assertThat(access.runAsPilot("mine", 0, "access list " + subject + "tenants/mine/")).doesNotContain("rival")
+            .containsPattern("a policy of another administrator .*can write policies")
+            .containsPattern("a policy of another administrator .*can create secret IDs");
+      access.runAsPilot("mine/app", 9, "access list");
+    } finally {
+      access.nexus.admin.deletePolicy("rival-acl", OptionalLong.empty());
+    }
+  }
+
+  @Test
+  void listOfEverythingNamesRolesThatSubjectCanLogInAs() throws Exception {
+    createTeam("named");
+    access.apply("{kind: Issuer, name: named-apps, type: approle, roles: [{name: a, spiffeId: /named-apps/a},"
+        + " {name: b, spiffeId: /named-apps/b}]}");
+    access.nexus.run("policy create --name job-ids --group named:ops --permissions put"
+        + " --path-pattern ^secret-id:named-apps/a$");
+    access.logIn("ann@named.test", "ops");
+    assertThat(access.run(0, "access list ann@named.test"))
+        .containsPattern("policy job-ids: can create secret IDs for named-apps:a, and so")
+        .doesNotContain("named-apps:b");
+  }
+
+  private static String logInWithNewSecretId(String token, String issuer, String role) {
+    String created = access.send(token, "", "POST auth/" + issuer + "/role/" + role + "/secret-id", Map.of()).body();
+    String roleId = access.nexus.admin.call(AuthEndpoints.GET_ISSUER, new IssuerRequest("", issuer)).issuers()
         .getFirst().findRole(role).orElseThrow().appRoleOrDefaults().roleId();
-    return field("client_token", access.send("", "", "POST auth/relay/login",
+    return field("client_token", access.send("", "", "POST auth/" + issuer + "/login",
         Map.of("role_id", roleId, "secret_id", field("secret_id", created))).body());
   }
 

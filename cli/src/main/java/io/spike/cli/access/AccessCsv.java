@@ -5,11 +5,11 @@ import io.spike.api.AccessEntry.AccessHolder;
 import io.spike.api.ListAccessResponse;
 import io.spike.cli.output.Renderer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a {@link ListAccessResponse} as CSV: a row for each entry and for each of its holders, so that any row stands alone. */
+/** Prints a {@link ListAccessResponse} as CSV: a row for each entry, holder and read, so that any row stands alone. */
 final class AccessCsv {
 
   /** @param holder null in the entry's own row */
@@ -33,12 +33,14 @@ final class AccessCsv {
   private AccessCsv() {}
 
   /** Ends with the gaps, so that a saved file shows them too. */
-  static void print(Renderer renderer, ListAccessResponse response) {
+  static void print(Renderer renderer, String subject, ListAccessResponse response) {
     renderer.printCsvLine(COLUMNS.stream().map(Column::name).toList());
     for (AccessEntry entry : response.entries()) {
       printRow(renderer, new Row(entry, null));
       entry.holders().forEach(holder -> printRow(renderer, new Row(entry, holder)));
     }
+    response.reads().forEach(read -> printSparseRow(renderer,
+        Map.of("subject", subject, "path", read.path(), "lastUsed", read.last(), "kind", "read")));
     response.gaps().forEach(gap -> printGap(renderer, gap));
     response.auditGaps().forEach(gap -> printGap(renderer, "past use may be missing: " + gap));
   }
@@ -48,6 +50,10 @@ final class AccessCsv {
   }
 
   private static void printGap(Renderer renderer, String gap) {
-    renderer.printCsvLine(IntStream.range(0, COLUMNS.size()).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap : "").toList());
+    printSparseRow(renderer, Map.of("subject", "INCOMPLETE: " + gap));
+  }
+
+  private static void printSparseRow(Renderer renderer, Map<String, Object> byColumn) {
+    renderer.printCsvLine(COLUMNS.stream().map(column -> Renderer.text(byColumn.get(column.name))).toList());
   }
 }

@@ -67,13 +67,14 @@ final class AccessList extends ClusterVerb {
       return new WhoCanCall(parsed.value(PATH, first), parsed.value(ACTION, "read"), format, console);
     }
     ListAccessRequest request = arguments.size() == 2 || parsed.has(PATH) || isSubject(first)
-        ? new ListAccessRequest(first, arguments.size() == 2 ? arguments.getLast() : parsed.value(PATH, ""))
-        : new ListAccessRequest("", first);
+        ? new ListAccessRequest(first, arguments.size() == 2 ? arguments.getLast() : parsed.value(PATH, ""),
+            /* allHolders= */ format == Format.CSV)
+        : new ListAccessRequest("", first, /* allHolders= */ format == Format.CSV);
     Renderer renderer = new Renderer(console.out(), format);
     return client -> {
       ListAccessResponse response = client.call(PolicyEndpoints.LIST_ACCESS, request);
       if (format == Format.CSV)
-        AccessCsv.print(renderer, response);
+        AccessCsv.print(renderer, request.subject(), response);
       else
         renderer.print(AccessPrinter.json(response), () -> print(console.out(), request, response));
       AccessPrinter.printGaps(console, response);

@@ -64,6 +64,7 @@ final class AccessListing {
   private final PolicyDescriber describer;
   private final Set<AccessEntry> entries = new LinkedHashSet<>();
   private final Set<String> gaps = new LinkedHashSet<>();
+  private int maxHolders = MAX_HOLDERS;
 
   /** @param part the target or, if that spans tenants, its part in the policy's tenant */
   private record Reaching(String tenant, ActivePolicy policy, GrantTarget part) {}
@@ -83,7 +84,8 @@ final class AccessListing {
     this.describer = new PolicyDescriber(call, issuers);
   }
 
-  ListAccessResponse ofEveryone(List<String> auditGaps) {
+  ListAccessResponse ofEveryone(List<String> auditGaps, boolean listsAllHolders) {
+    maxHolders = listsAllHolders ? Integer.MAX_VALUE : MAX_HOLDERS;
     List<Principal> known = knownCallers();
     List<Principal> users = known.stream().filter(caller -> uses.ids().contains(caller.toString())).toList();
     List<String> tenants = tenants();
@@ -151,11 +153,13 @@ final class AccessListing {
     List<Principal> known = uses.ids().stream().filter(id -> identities.stream().anyMatch(identity -> identity.has(id)))
         .flatMap(id -> knownIdentities.find(id).stream()).flatMap(identity -> identity.principals().stream()).toList();
     List<Reaching> policies = policiesIn(tenants);
+    IndirectAccess indirect = new IndirectAccess(matcher, tenants, this::hasTime);
     for (Reaching each : policies) {
       if (!hasTime()) {
         break;
       }
       matcher.byPolicy(identities, each.policy, each.part)
+          .map(match -> spansTenants() ? indirect.withRoles(match, identities, each.tenant, each.policy) : match)
           .or(() -> GrantPolicy.of(each.policy)
               .filter(grant -> subject.isSpelledBy(grant.subject(), String::equalsIgnoreCase))
               .map(_ -> Match.possible(
@@ -171,13 +175,12 @@ final class AccessListing {
     }
     // A list of everything has these policies already.
     if (!spansTenants()) {
-      addIndirectAccess(identities, policies);
+      addIndirectAccess(indirect, identities, policies);
     }
     return response(uses.readsOf(subject, identities), auditGaps);
   }
 
-  private void addIndirectAccess(List<SubjectIdentity> identities, List<Reaching> policies) {
-    IndirectAccess indirect = new IndirectAccess(matcher, tenants(), this::hasTime);
+  private void addIndirectAccess(IndirectAccess indirect, List<SubjectIdentity> identities, List<Reaching> policies) {
     List<IndirectAccess.Step> steps = new ArrayList<>();
     policies.stream().takeWhile(_ -> hasTime())
         .forEach(each -> steps.addAll(indirect.throughRolesOf(each.policy, each.part)));
@@ -185,7 +188,7 @@ final class AccessListing {
       steps.addAll(indirect.throughPolicyWrites());
     }
     steps.stream().filter(step -> matcher.mayAllow(identities, step.policy(), step.request()))
-        .forEach(step -> entries.add(describer.describe(step.tenant(), step.policy(), step.match(), null, List.of())));
+        .forEach(step -> entries.add(describer.describe(step, step.match(), List.of())));
   }
 
   private void addWithHolders(IndirectAccess.Step step, List<Principal> known) {
@@ -196,8 +199,7 @@ final class AccessListing {
     List<AccessHolder> holders = holders(spansTenants() ? step.tenant() : target.tenant(),
         matching(step.policy(), known), identity -> matcher.mayAllow(List.of(identity), step.policy(), step.request()),
         _ -> Optional.empty());
-    entries.add(describer
-        .describe(step.tenant(), step.policy(), isForBlockedId(step.policy()) ? BLOCKED_ID : step.match(), null, holders)
+    entries.add(describer.describe(step, isForBlockedId(step.policy()) ? BLOCKED_ID : step.match(), holders)
         .withThrough(step.role()));
   }
 
@@ -301,9 +303,10 @@ final class AccessListing {
         known.filter(caller -> hasAccess.test(SubjectIdentity.of(caller, false)))
             .map(caller -> new AccessHolder(names.nameOf(caller.toString(), caller.login()),
                 lastUse.apply(caller.toString()).orElse(null))))
-        .limit(MAX_HOLDERS + 1).forEach(holder -> holders.put(holder.subject(), holder));
-    return Stream.concat(holders.values().stream().limit(MAX_HOLDERS),
-        Stream.of(new AccessHolder("and others", null)).filter(_ -> holders.size() > MAX_HOLDERS)).toList();
+        .takeWhile(_ -> holders.size() <= maxHolders && hasTime())
+        .forEach(holder -> holders.put(holder.subject(), holder));
+    return Stream.concat(holders.values().stream().limit(maxHolders),
+        Stream.of(new AccessHolder("and others", null)).filter(_ -> holders.size() > maxHolders)).toList();
   }
 
   private static AccessEntry builtIn(String name, String path, Match match, List<AccessHolder> holders) {

@@ -65,7 +65,7 @@ public final class AccessLists {
       }
       AccessListing listing = new AccessListing(rules, targets, indexReader, target, uses);
       return request.subject().isEmpty()
-          ? listing.ofEveryone(auditGaps)
+          ? listing.ofEveryone(auditGaps, request.allHolders())
           : listing.ofSubject(request.subject(), auditGaps, silentNodes.isEmpty());
     });
   }

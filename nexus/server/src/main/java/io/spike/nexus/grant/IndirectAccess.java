@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Finds the policies with which someone can obtain access without a grant: by writing policies, or by creating the secret IDs of
@@ -30,6 +29,7 @@ final class IndirectAccess {
   private final VisibleIssuers issuers;
   private final IdentityMatcher matcher;
   private final BooleanSupplier hasTime;
+  private final List<AppRole> roles;
   private final List<AppRole> unvisited;
 
   /**
@@ -41,13 +41,20 @@ final class IndirectAccess {
   record Step(String tenant, ActivePolicy policy, AccessRequest request, String role) {
 
     Match match() {
-      return Match.possible(role.isEmpty()
-          ? "can write policies, and so give itself access"
-          : "can create secret IDs for " + role + ", and so log in as that role");
+      return Match.possible(
+          role.isEmpty() ? "can write policies, and so give itself access" : describeLogins(List.of(role)));
     }
   }
 
-  private record AppRole(RoleView role, List<SubjectIdentity> identities) {}
+  /** @param request the one that creates a secret ID of the role */
+  private record AppRole(RoleView role, List<SubjectIdentity> identities, AccessRequest request) {
+
+    static AppRole of(RoleView role) {
+      Issuer issuer = role.issuer().definition();
+      return new AppRole(role, List.of(SubjectIdentities.ofRole(role)), AccessRequest.of(Operation.SECRET_ID_CREATE,
+          IssuerNames.secretIdsResource(issuer.tenant(), issuer.name(), role.name())));
+    }
+  }
 
   /** @param tenants those of the target */
   IndirectAccess(IdentityMatcher matcher, List<String> tenants, BooleanSupplier hasTime) {
@@ -55,10 +62,27 @@ final class IndirectAccess {
     this.issuers = matcher.issuers();
     this.matcher = matcher;
     this.hasTime = hasTime;
-    this.unvisited = issuers.reaching(tenants).stream().filter(issuer -> issuer.definition().isAppRole())
+    this.roles = issuers.reaching(tenants).stream().filter(issuer -> issuer.definition().isAppRole())
         .flatMap(issuer -> issuer.roles().stream()).filter(role -> !issuers.isIdBlocked(role.ids().example()))
-        .map(role -> new AppRole(role, List.of(SubjectIdentities.ofRole(role))))
-        .collect(Collectors.toCollection(ArrayList::new));
+        .map(AppRole::of).toList();
+    this.unvisited = new ArrayList<>(roles);
+  }
+
+  /** Adds to a policy's match the roles whose secret IDs the policy lets the identities create. */
+  Match withRoles(Match match, List<SubjectIdentity> identities, String tenant, ActivePolicy policy) {
+    List<String> names = roles.stream()
+        .filter(each -> evaluator.policySetsFor(each.request.path()).stream()
+            .anyMatch(set -> set.tenant().equals(tenant)) && matcher.mayAllow(identities, policy, each.request))
+        .map(each -> issuers.describe(each.role)).distinct().toList();
+    if (names.isEmpty()) {
+      return match;
+    }
+    return new Match(match.state(), (match.note().isEmpty() ? "" : match.note() + "; ") + describeLogins(names));
+  }
+
+  private static String describeLogins(List<String> roles) {
+    return "can create secret IDs for " + String.join(", ", roles) + ", and so log in as "
+        + (roles.size() == 1 ? "that role" : "those roles");
   }
 
   /** The steps to the roles to which a policy gives access to a target. */
@@ -78,13 +102,7 @@ final class IndirectAccess {
   private void followRoles(Predicate<List<SubjectIdentity>> leadsToAccess, List<Step> steps) {
     List<AppRole> found = unvisited.stream().filter(each -> leadsToAccess.test(each.identities)).toList();
     unvisited.removeAll(found);
-    for (AppRole each : found) {
-      Issuer issuer = each.role.issuer().definition();
-      followRequest(
-          AccessRequest.of(Operation.SECRET_ID_CREATE,
-              IssuerNames.secretIdsResource(issuer.tenant(), issuer.name(), each.role.name())),
-          issuers.describe(each.role), steps);
-    }
+    found.forEach(each -> followRequest(each.request, issuers.describe(each.role), steps));
   }
 
   private void followRequest(AccessRequest request, String role, List<Step> steps) {

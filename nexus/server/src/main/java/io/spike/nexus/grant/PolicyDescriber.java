@@ -32,8 +32,7 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
   AccessEntry describe(String tenant, ActivePolicy policy, Match match, @Nullable Instant lastUsed,
       List<AccessEntry.AccessHolder> holders) {
     if (!isVisible(tenant, policy)) {
-      return new AccessEntry(AccessEntry.POLICY, "a policy of another administrator", "", "", "", "", match.state(),
-          match.note(), null, List.of());
+      return anonymous(match);
     }
     PolicyText text = policy.text();
     Optional<GrantPolicy> grant = GrantPolicy.of(policy);
@@ -47,6 +46,18 @@ record PolicyDescriber(Call call, VisibleIssuers issuers) {
         // A system policy's patterns can name other tenants.
         isOwn || grant.isPresent() ? path : "", tenant, policy.name(), match.state(), match.note(), lastUsed,
         holders.stream().filter(holder -> !subject.equals(Optional.of(holder.subject()))).toList());
+  }
+
+  /** A system policy that only leads to access stays anonymous to a tenant: its name and subject can name other tenants. */
+  AccessEntry describe(IndirectAccess.Step step, Match match, List<AccessEntry.AccessHolder> holders) {
+    return step.tenant().isEmpty() && !issuers.callerTenant().isEmpty()
+        ? anonymous(match)
+        : describe(step.tenant(), step.policy(), match, null, holders);
+  }
+
+  private static AccessEntry anonymous(Match match) {
+    return new AccessEntry(AccessEntry.POLICY, "a policy of another administrator", "", "", "", "", match.state(),
+        match.note(), null, List.of());
   }
 
   /** The login or role for which a grant was made, if it is still the only one with that ID. */
