@@ -34,7 +34,7 @@ export const secretColumn: Columns<Use> = {
 };
 
 export const identityColumn: Columns<Use> = {
-  Identity: (use) => (use.actor ? <Identity id={use.actor} /> : <span class="muted">Unknown</span>),
+  Identity: (use) => (use.actor ? <Identity id={use.actor} login={use.login} /> : <span class="muted">Unknown</span>),
 };
 
 export const itemColumns: Columns<Use> = {

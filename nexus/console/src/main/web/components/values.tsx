@@ -15,13 +15,20 @@ export function wrappable(path: string) {
   return segments.flatMap((segment, index) => [segment, <wbr key={index} />]);
 }
 
-export function Identity({ id }: { id: string }) {
-  return useCaller().seesAudit && id.startsWith("spiffe://") ? (
-    <a class="mono" href={href("incident", { actor: id })}>
-      {wrappable(toReadable(id))}
-    </a>
-  ) : (
-    <code>{wrappable(toReadable(id))}</code>
+/** An ID can be an opaque number, so its login is shown too, unless the ID has that name. */
+export function Identity({ id, login = "" }: { id: string; login?: string }) {
+  const name = login.slice(login.indexOf(":") + 1);
+  return (
+    <>
+      {useCaller().seesAudit && id.startsWith("spiffe://") ? (
+        <a class="mono" href={href("incident", { actor: id })}>
+          {wrappable(toReadable(id))}
+        </a>
+      ) : (
+        <code>{wrappable(toReadable(id))}</code>
+      )}
+      {name && !toReadable(id).endsWith(`/${name}`) && <div class="muted">{wrappable(login)}</div>}
+    </>
   );
 }
 

@@ -7,6 +7,9 @@ export const SUBJECT_HINT = "ann@example.org, role:…, serviceaccount:…, spif
 
 const RECENT_LOGINS = 200;
 
+/** A grant names a job's project, not its branch. */
+const CI_JOB = /:(?:repo|project_path):([^:]+\/[^:]+):.*/;
+
 export type AuditFilter = Pick<Schema["ResolveSubjectResponse"], "actor" | "login">;
 
 /** As logins, groups and roles name the issuer. */
@@ -19,17 +22,17 @@ export async function resolveSubject(text: string | undefined, signal: AbortSign
   const subject = text?.trim();
   if (!subject) return {};
   // A login with a wildcard is not a subject, but a filter already.
-  if (subject.includes("*")) return toFilter(subject);
+  if (subject.includes("*") && !subject.startsWith("spiffe:")) {
+    return { login: subject.includes(":") ? subject : `*:${subject}` };
+  }
   const { actor, login } = await api.resolveSubject({ subject }, { signal });
   return { actor, login };
 }
 
-/** For the spellings that audit queries accept directly. */
-function toFilter(subject: string): AuditFilter {
-  if (/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(subject)) return { actor: subject };
-  if (/^[^:/]+@[^:/]+$/.test(subject)) return { login: `*:${subject}` };
-  if (/^(?!(spiffe|group|role|serviceaccount):)[^:]+:./i.test(subject)) return { login: subject };
-  throw new Error("this subject cannot be resolved; enter an exact SPIFFE ID, a login or an email address");
+/** Splits a login as the server spells it. */
+export function splitLogin(login: string): Schema["BlockLoginRequest"] {
+  const [, tenant, issuer = "", subject = ""] = /^(?:tenants\/([^/:]+)\/)?([^:]+):(.+)$/s.exec(login) ?? [];
+  return { tenant, issuer, subject };
 }
 
 /** Known subjects for a grant on `path`. Sends only requests that the caller is allowed, and omits those that fail. */
@@ -50,7 +53,11 @@ export async function suggestSubjects(caller: Caller, path: string, signal: Abor
   };
   const listLogins = async () => {
     const { records } = await api.query({ operation: "login", outcome: "done", limit: RECENT_LOGINS }, { signal });
-    return records.flatMap((record) => record.login?.replace(/:repo:([^:/]+\/[^:]+):.*/, ":$1") || []);
+    const logins = [...new Set(records.flatMap((record) => record.login || []))];
+    // No other tenant's issuer reaches the path.
+    return logins
+      .filter((login) => ["", tenantOf(path)].includes(splitLogin(login).tenant ?? ""))
+      .map((login) => login.replace(CI_JOB, (_, project) => `:${project.replace(/@\d+/g, "")}`));
   };
   const results = await Promise.allSettled([
     caller.groups.map((group) => `group:${group}`),

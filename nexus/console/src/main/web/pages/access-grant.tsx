@@ -48,9 +48,9 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
             ),
             "A team": <Example text="group:sso:payments" hint="issuer and group" />,
             "A pod": <Example text="serviceaccount:shop:web" hint="namespace and service account" />,
-            "A CI job": <Example text="github:acme/shop" hint="issuer and repository; any branch" />,
+            "A CI job": <Example text="github:acme/shop" hint="issuer, and GitHub or GitLab project; any branch" />,
             "A login role": <Example text="role:github:deploy" hint="everything that logs in with it" />,
-            "A workload": <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID" />,
+            "A workload": <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID; with a certificate, workload:shop" />,
           }}
         />
       </div>

@@ -105,7 +105,7 @@ function Records({ query }: { query: Schema["AuditQuery"] }) {
         empty="No records match these filters."
         columns={{
           "Time (UTC)": (record) => <Time value={record.time} />,
-          Identity: (record) => <Identity id={record.actor} />,
+          Identity: (record) => <Identity id={record.actor} login={record.login} />,
           Operation: ({ operation, count }) => (
             <span class="nowrap">{count > 1 ? `${operation} × ${number(count)}` : operation}</span>
           ),

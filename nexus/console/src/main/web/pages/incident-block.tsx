@@ -8,13 +8,13 @@ import { rowsOf } from "../lib/checklist";
 import { toReadable } from "../lib/ids";
 import { isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
 import { useLoad } from "../lib/load";
+import { splitLogin } from "../lib/subjects";
 import { count, sentence } from "../lib/text";
 
 /** Returns the warnings. A failure is one too, so that it does not leave the other logins unblocked. */
 async function block(login: string, incident: string): Promise<string[]> {
-  const [, tenant, issuer = "", subject = ""] = /^(?:tenants\/([^/:]+)\/)?([^:]+):(.+)$/s.exec(login) ?? [];
   try {
-    return (await api.block({ tenant, issuer, subject, incident })).warnings ?? [];
+    return (await api.block({ ...splitLogin(login), incident })).warnings ?? [];
   } catch (error) {
     return [`did not block ${login}: ${(error as Error).message}`];
   }

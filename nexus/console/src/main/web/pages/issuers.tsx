@@ -7,27 +7,38 @@ import { Empty, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { RowButton, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
-import { useCaller } from "../lib/caller";
+import { type Caller, useCaller } from "../lib/caller";
 import { type Load, useLoad } from "../lib/load";
 import { listPolicies } from "../lib/policies";
 import { href, type Params, type Route } from "../lib/route";
-import { qualifiedName } from "../lib/subjects";
+import { qualifiedName, splitLogin } from "../lib/subjects";
 import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
 import { IncidentOfBlock } from "./incident-block";
 
 type Issuer = Schema["Issuer"];
-type Policies = Load<Schema["PolicyDetails"][]>;
+type Policies = Load<{ all: Schema["PolicyDetails"][]; unreadable: string[] }>;
+
+/** The policies that can grant to the groups of a tenant's issuers or, without a tenant, of the system's. */
+async function loadPolicies(caller: Caller, tenant: string, signal: AbortSignal) {
+  const tenants = async () => (tenant ? [tenant] : (await api.tenants({}, { signal })).tenants.map(({ name }) => name));
+  const owners = [...new Set(["", ...(caller.isSuperuser ? await tenants() : [])])];
+  const results = await Promise.allSettled(owners.map((owner) => listPolicies(owner, { signal })));
+  if (results[0]?.status === "rejected") throw results[0].reason;
+  return {
+    all: results.flatMap((result) => (result.status === "fulfilled" ? result.value : [])),
+    unreadable: owners.filter((_, index) => results[index]?.status === "rejected"),
+  };
+}
 
 export function IssuersPage({ route }: { route: Route }) {
   const caller = useCaller();
   const tenant = caller.tenant || route.params.tenant || "";
   const load = useLoad(tenant, (signal) => api.issuers({ tenant, extendedSettings: true }, { signal }));
-  const policies = useLoad(tenant, async (signal) => {
-    if (!caller.may("policy list")) return [];
-    const owners = tenant && caller.isSuperuser ? ["", tenant] : [""];
-    return (await Promise.all(owners.map((owner) => listPolicies(owner, { signal })))).flat();
-  });
+  const hasGroups = load.data?.issuers.some((issuer) => issuer.roles?.some((role) => role.groupsClaim));
+  const policies = useLoad([tenant, hasGroups], async (signal) =>
+    hasGroups && caller.may("policy list") ? loadPolicies(caller, tenant, signal) : { all: [], unreadable: [] },
+  );
   return (
     <>
       <Heading title={tenant ? `Issuers of tenant ${tenant}` : "System issuers"} />
@@ -105,7 +116,7 @@ function IssuerPanel(props: {
             : {
                 Issuer: code(issuer.issuer),
                 "JWTs without iss": issuer.allowMissingIss ? "Accepted" : undefined,
-                "Expiry claim": code(issuer.expireAtWarnAfter ? "warnafter" : "exp"),
+                "Expiry claim": code(issuer.ignoreWarnAfter ? "exp" : "warnafter"),
                 "Default role": issuer.defaultRole,
                 Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
                 Audiences: issuer.audiences?.join(", "),
@@ -136,12 +147,13 @@ function IssuerPanel(props: {
 
 function Groups({ issuer, policies }: { issuer: Issuer; policies: Policies }) {
   const prefix = `group:${qualifiedName(issuer)}:`;
-  const isComplete = useCaller().isSuperuser && issuer.tenant;
+  const { isSuperuser } = useCaller();
+  const unreadable = policies.data?.unreadable ?? [];
   return (
     <>
       <h3>Groups</h3>
       <Loaded load={policies}>
-        {(all) => (
+        {({ all }) => (
           <Table
             rows={all
               .filter((policy) => policy.spiffiedPattern.startsWith(prefix))
@@ -155,7 +167,10 @@ function Groups({ issuer, policies }: { issuer: Issuer; policies: Policies }) {
           />
         )}
       </Loaded>
-      {!isComplete && (
+      {unreadable.length > 0 && (
+        <Notice tone="warning">The policies of these tenants could not be listed: {unreadable.join(", ")}.</Notice>
+      )}
+      {!isSuperuser && (
         <p class="muted">
           {issuer.tenant ? "System policies" : "A tenant's own policies"} can also grant to these groups, and are not
           listed here.
@@ -169,13 +184,19 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
   const { may, seesAudit } = useCaller();
   const [dialog, setDialog] = useState<{ unblock?: string }>();
   const mayChange = may("issuer put");
-  const login = (subject: string) => ({ tenant: issuer.tenant, issuer: issuer.name, subject });
+  const prefix = `${qualifiedName(issuer)}:`;
   const [outcome, setOutcome] = useState<Schema["BlockLoginResponse"] & { title: string }>();
-  const change = async (send: typeof api.block, verb: string, subject: string) => {
-    setOutcome({ ...(await send(login(subject))), title: `${verb} ${subject}` });
+  const change = async (send: typeof api.block, verb: string, login: Schema["BlockLoginRequest"]) => {
+    setOutcome({ ...(await send(login)), title: `${verb} ${login.subject}` });
     reload();
   };
-  const block = ({ subject = "" }: Params) => change(api.block, "Blocked", subject.trim());
+  const block = async ({ subject = "" }: Params) => {
+    const typed = prefix + subject.trim();
+    // The block itself refuses a name that can match no login, and also works where this lookup does not.
+    const found = await api.resolveSubject({ subject: `${issuer.tenant ? "" : "/"}${typed}` }).catch(() => undefined);
+    const logins = found?.logins?.filter((login) => login.startsWith(prefix)) ?? [];
+    for (const login of logins.length > 0 ? logins : [typed]) await change(api.block, "Blocked", splitLogin(login));
+  };
   const onClose = () => setDialog(undefined);
   const unblock = dialog?.unblock;
   return (
@@ -205,7 +226,7 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
           Actions: (subject) => (
             <div class="row">
               {seesAudit && (
-                <a href={href("incident", { actor: `${qualifiedName(issuer)}:${subject}` })}>
+                <a href={href("incident", { actor: prefix + subject })}>
                   What it knows<span class="hidden-label"> ({subject})</span>
                 </a>
               )}
@@ -221,14 +242,17 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
             name="subject"
             required
           />
-          <p>This rejects its logins, and revokes all its tokens at once. It also opens an incident.</p>
+          <p>
+            This rejects its logins, and revokes all its tokens at once. It also opens an incident.
+            {issuer.type !== "approle" && " For all jobs of a CI project, enter its path, such as acme/shop."}
+          </p>
         </ActionDialog>
       )}
       {unblock !== undefined && (
         <ActionDialog
           title={`Unblock ${unblock}?`}
           submit="Unblock"
-          run={() => change(api.unblock, "Unblocked", unblock)}
+          run={() => change(api.unblock, "Unblocked", splitLogin(prefix + unblock))}
           onClose={onClose}
         >
           <p>It can log in again. Its earlier tokens stay revoked.</p>

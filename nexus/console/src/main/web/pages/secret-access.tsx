@@ -36,7 +36,7 @@ export function WhoCan({ path, asOf }: { path: string; asOf?: string }) {
               rows={identities}
               empty="No identity with access appears in the audit log."
               columns={{
-                "Known identity": (row) => <Identity id={row.actor} />,
+                "Known identity": (row) => <Identity id={row.actor} login={row.login} />,
                 "Allowed by": (row) => row.policy,
                 [asOf ? "Last seen, up to now (UTC)" : "Last seen (UTC)"]: (row) => <Time value={row.seen} />,
               }}

@@ -29,7 +29,7 @@ export function useExposure(path: string, isEnabled = true, revision?: unknown):
 /** Empty if nobody knows the values who should not. */
 function describeKnowers(path: string, uses: CheckedUse[] = []): string {
   const exposed = uses.filter((use) => use.path === path && use.isExposed);
-  const actors = [...new Set(exposed.map((use) => toReadable(use.actor)))];
+  const actors = [...new Set(exposed.map((use) => (use.login?.includes("@") ? use.login : toReadable(use.actor))))];
   const more = actors.length > MAX_NAMED ? ` and ${actors.length - MAX_NAMED} more` : "";
   const known = exposed.every((use) => use.carried?.assumed) ? "assumed to be known" : "known";
   return actors.length === 0

@@ -81,7 +81,7 @@ export function Readers({ path, uses, incidents }: Exposure) {
         select={(all) => toReaders(path, all, incidents.data?.items)}
         empty="No reads are recorded."
         columns={{
-          Identity: ({ latest }) => <Identity id={latest.actor} />,
+          Identity: ({ latest }) => <Identity id={latest.actor} login={latest.login} />,
           Access: (reader) => <div class="prose">{describeReads(reader)}</div>,
           Times: ({ reads }) => number(reads.reduce((sum, use) => sum + use.count, 0)),
           "Last (UTC)": ({ reads, latest }) => <Time value={(reads[0] ?? latest).last} />,

@@ -8,7 +8,7 @@ import java.util.List;
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
  *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY},
  *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED}, {@link #KEYS_EXPOSED},
- *     {@link #VALUES_NOT_COMPARED}, {@link #TEXT_NOT_SEARCHED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN}, {@link #PATH_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #VALUES_NOT_COMPARED}, {@link #TEXT_NOT_SEARCHED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN}, {@link #SUBJECT_UNRESOLVED}, {@link #PATH_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  * @param ids in the rotation debt, what an administrator can acknowledge; empty if the gap has a remedy
@@ -55,6 +55,8 @@ public record AuditGap(String reason, String tenant, String message, @OmitEmpty 
   public static final String KEYS_EXPOSED = "keys_exposed";
   /** No record names the identity. */
   public static final String IDENTITY_UNKNOWN = "identity_unknown";
+  /** The subject may have logins or certificates that are not known to be its own. */
+  public static final String SUBJECT_UNRESOLVED = "subject_unresolved";
   /** The path names no secret or key. */
   public static final String PATH_UNKNOWN = "path_unknown";
 

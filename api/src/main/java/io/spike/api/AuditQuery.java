@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * filter.
  *
  * @param tenant the tenant's name; null for all that the caller may see, empty for the system tenant
- * @param actor a SPIFFE ID
+ * @param actor a SPIFFE ID, or a subject as in {@link ResolveSubjectRequest}
  * @param path a secret's path as commands take it, or the name of a policy or tenant
  * @param prefix a prefix of such paths
  * @param operation such as {@code secret get}, or {@code secret} for all secret operations

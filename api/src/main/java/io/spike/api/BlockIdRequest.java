@@ -3,7 +3,7 @@ package io.spike.api;
 /**
  * Names a SPIFFE ID to block or unblock.
  *
- * @param id one exact SPIFFE ID, or {@code person:NAME} for {@code /person/NAME} in the cluster's trust domain
+ * @param id one exact SPIFFE ID, or a subject that stands for IDs, such as {@code person:NAME} for all certificates with that name
  * @param incident the open incident about this ID, so that a block opens no other
  */
 @Json

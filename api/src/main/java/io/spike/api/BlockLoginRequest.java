@@ -5,7 +5,7 @@ package io.spike.api;
  *
  * @param tenant the issuer's tenant; empty for a system issuer
  * @param issuer the issuer's name
- * @param subject the value of the issuer's subject claim; case is ignored
+ * @param subject the value of the issuer's subject claim, or a CI project's path; case is ignored
  * @param incident the open incident that lists this login, so that a block opens no other
  */
 @Json

@@ -28,9 +28,10 @@ import java.util.Optional;
  * @param blocks the blocked logins. A write can add subjects, but keeps every stored entry as it is
  * @param type {@code approle} for an AppRole issuer; empty for an issuer of JWTs
  * @param defaultRole the role of a login that names none; empty for the role {@code default}. If it does not exist, such logins fail
- * @param expireAtWarnAfter whether a JWT expires at its claim {@code /kubernetes.io/warnafter}, if it has one. Kubernetes extends the
- *     {@code exp} of a pod's default token to up to a year
+ * @param expireAtWarnAfter whether a JWT expires at its claim {@code /kubernetes.io/warnafter} also below feature level 8, from
+ *     which that is the default. Kubernetes extends the {@code exp} of a pod's default token to up to a year
  * @param allowMissingIss whether a JWT without an {@code iss} claim is accepted, as Nomad issues them by default
+ * @param ignoreWarnAfter whether only {@code exp} counts, for clients that read their token file once
  */
 @Json(strict = "an issuer")
 public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String issuer,
@@ -40,7 +41,7 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
     @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version,
     @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic, @OmitEmpty List<LoginBlock> blocks,
     @OmitEmpty @JsonField(oneOf = "approle") String type, @OmitEmpty String defaultRole,
-    @OmitEmpty boolean expireAtWarnAfter, @OmitEmpty boolean allowMissingIss) {
+    @OmitEmpty boolean expireAtWarnAfter, @OmitEmpty boolean allowMissingIss, @OmitEmpty boolean ignoreWarnAfter) {
 
   /** The type of an AppRole issuer. */
   public static final String APP_ROLE = "approle";
@@ -65,6 +66,16 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
         scopes, roles, version, clientSecret, clientSecretPublic, blocks, type, "", false, false);
   }
 
+  /** An issuer that does not ignore {@code warnafter}. */
+  public Issuer(String name, String tenant, String issuer, List<String> audiences, String discoveryUrl, String jwksUrl,
+      String keys, String caBundle, Map<String, List<String>> boundClaims, String subjectClaim, String clientId,
+      List<String> scopes, List<IssuerRole> roles, long version, String clientSecret, boolean clientSecretPublic,
+      List<LoginBlock> blocks, String type, String defaultRole, boolean expireAtWarnAfter, boolean allowMissingIss) {
+    this(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim, clientId,
+        scopes, roles, version, clientSecret, clientSecretPublic, blocks, type, defaultRole, expireAtWarnAfter,
+        allowMissingIss, false);
+  }
+
   /** An AppRole issuer without roles. */
   public static Issuer appRole(String name, String tenant) {
     return builder(name).tenant(tenant).type(APP_ROLE).build();
@@ -85,14 +96,14 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
 
   /**
    * Whether it has a setting that releases up to 0.3.0 cannot parse: {@code defaultRole}, {@code expireAtWarnAfter},
-   * {@code allowMissingIss}, or a role's {@code tokenCreation}.
+   * {@code ignoreWarnAfter}, {@code allowMissingIss}, or a role's {@code tokenCreation}.
    */
   public boolean hasExtendedSettings() {
     return !equals(withoutExtendedSettings());
   }
 
   public Issuer withoutExtendedSettings() {
-    return toBuilder().defaultRole("").expireAtWarnAfter(false).allowMissingIss(false)
+    return toBuilder().defaultRole("").expireAtWarnAfter(false).ignoreWarnAfter(false).allowMissingIss(false)
         .roles(roles.stream().map(role -> role.withTokenCreation("")).toList()).build();
   }
 
@@ -158,6 +169,7 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
     private String defaultRole;
     private boolean expireAtWarnAfter;
     private boolean allowMissingIss;
+    private boolean ignoreWarnAfter;
 
     private Builder(Issuer base) {
       name = base.name;
@@ -181,6 +193,7 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
       defaultRole = base.defaultRole;
       expireAtWarnAfter = base.expireAtWarnAfter;
       allowMissingIss = base.allowMissingIss;
+      ignoreWarnAfter = base.ignoreWarnAfter;
     }
 
     public Builder name(String name) {
@@ -288,10 +301,15 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
       return this;
     }
 
+    public Builder ignoreWarnAfter(boolean ignoreWarnAfter) {
+      this.ignoreWarnAfter = ignoreWarnAfter;
+      return this;
+    }
+
     public Issuer build() {
       return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
           subjectClaim, clientId, scopes, roles, version, clientSecret, clientSecretPublic, blocks, type, defaultRole,
-          expireAtWarnAfter, allowMissingIss);
+          expireAtWarnAfter, allowMissingIss, ignoreWarnAfter);
     }
   }
 }

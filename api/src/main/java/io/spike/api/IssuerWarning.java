@@ -5,8 +5,8 @@ package io.spike.api;
  *
  * @param issuer the issuer's name
  * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login}, {@code
- *     several-providers}, {@code block-without-account}, {@code missing-default-role}, {@code copied-default-role}, {@code
- *     long-lived-pod-tokens}, {@code unreviewed-token-creation} or {@code blocks-lifted}
+ *     several-providers}, {@code block-without-account}, {@code missing-default-role}, {@code copied-default-role} or {@code
+ *     unreviewed-token-creation}
  * @param text the cause and the remedy
  */
 @Json
@@ -24,14 +24,10 @@ public record IssuerWarning(String issuer, String rule, String text) {
   public static final String SEVERAL_PROVIDERS = "several-providers";
   /** A blocked person could return with another value of the subject claim. */
   public static final String BLOCK_WITHOUT_ACCOUNT = "block-without-account";
-  /** After this write, an issuer no longer inherits the blocks of another. */
-  public static final String BLOCKS_LIFTED = "blocks-lifted";
   /** The issuer's default role does not exist. */
   public static final String MISSING_DEFAULT_ROLE = "missing-default-role";
   /** The role {@code default} is an import's copy of another role, and does not follow that role's changes. */
   public static final String COPIED_DEFAULT_ROLE = "copied-default-role";
-  /** A pod's default token logs in long after the pod is gone. */
-  public static final String LONG_LIVED_POD_TOKENS = "long-lived-pod-tokens";
   /** An imported role can create tokens, whether or not Vault allowed that. */
   public static final String UNREVIEWED_TOKEN_CREATION = "unreviewed-token-creation";
 }

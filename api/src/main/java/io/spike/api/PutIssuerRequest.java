@@ -7,7 +7,8 @@ import java.util.OptionalLong;
  *
  * @param issuer the new definition
  * @param cas the expected version, 0 if the issuer must not exist; empty for no check
- * @param extendedSettings whether to clear {@code defaultRole}, {@code expireAtWarnAfter}, {@code allowMissingIss} and
+ * @param extendedSettings whether to clear {@code defaultRole}, {@code expireAtWarnAfter}, {@code ignoreWarnAfter},
+ *     {@code allowMissingIss} and
  *     {@code tokenCreation} if the definition omits them. Otherwise they keep their stored values
  */
 @Json(strict = "the request", required = "issuer")

@@ -3,10 +3,10 @@ package io.spike.api;
 /**
  * Names the identity whose tokens to revoke: either a SPIFFE ID, or a login.
  *
- * @param spiffeId selects the tokens that an SVID with this ID obtained, but not those from an issuer
+ * @param spiffeId selects the tokens with this ID, whether an SVID or a login obtained them
  * @param tenant the issuer's tenant; empty for a system issuer
  * @param issuer the issuer's name
- * @param subject the value of the issuer's subject claim, or the name of an AppRole role; case is ignored
+ * @param subject the value of the issuer's subject claim, a CI project's path, or the name of an AppRole role; case is ignored
  * @param refuseEarlierJwts whether to also refuse the JWTs that the login's provider has issued so far
  */
 @Json

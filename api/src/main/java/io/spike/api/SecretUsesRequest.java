@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * identity used. Without a filter, lists current versions known to identities that have lost read access.
  *
  * @param path the secret's path; empty for any
- * @param actor a SPIFFE ID; empty for any
+ * @param actor a SPIFFE ID, or a subject as in {@link ResolveSubjectRequest}; empty for any
  * @param since the start time, inclusive
  * @param until the end time, exclusive
  * @param after {@code next} of the previous page

@@ -33,9 +33,14 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    * @param policy the role, or the policy and its version, that allows it
    * @param grant the position of the entry that wrote that policy; 0.0 for a role
    * @param seen when the identity last appeared in the log
+   * @param login the last one with this ID and access, as {@code ISSUER:SUBJECT}; empty for an SVID
    */
   @Json
-  public record Able(String actor, String policy, Position grant, Instant seen) {}
+  public record Able(String actor, String policy, Position grant, Instant seen, @OmitEmpty String login) {
+    public Able(String actor, String policy, Position grant, Instant seen) {
+      this(actor, policy, grant, seen, "");
+    }
+  }
 
   /**
    * A policy that allows the access.

@@ -84,15 +84,22 @@ final class AccessFixture implements AutoCloseable {
   }
 
   String logIn(String tenant, String issuer, String role, Map<String, ?> claims) throws Exception {
+    HttpResponse<String> response = tryLogIn(tenant, issuer, role, claims);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return field(response, "client_token");
+  }
+
+  static String field(HttpResponse<String> response, String name) {
+    return response.body().replaceFirst("(?s).*\"" + name + "\":\"([^\"]+)\".*", "$1");
+  }
+
+  HttpResponse<String> tryLogIn(String tenant, String issuer, String role, Map<String, ?> claims) throws Exception {
     JWTClaimsSet.Builder all = new JWTClaimsSet.Builder().issuer("https://provider.test").audience("spike")
         .issueTime(Date.from(Instant.now())).expirationTime(Date.from(Instant.now().plusSeconds(600)));
     claims.forEach(all::claim);
     SignedJWT jwt = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("key").build(), all.build());
     jwt.sign(new ECDSASigner(key));
-    HttpResponse<String> response = send("", tenant, "POST auth/" + issuer + "/login",
-        Map.of("role", role, "jwt", jwt.serialize()));
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return response.body().replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
+    return send("", tenant, "POST auth/" + issuer + "/login", Map.of("role", role, "jwt", jwt.serialize()));
   }
 
   /** Sends a request such as {@code GET secret/data/db} with a token. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,8 +159,14 @@ class AuthCommandsTest {
         .satisfies(result -> assertThat(result.err()).contains("only a superuser can set URLs"));
   }
 
+  /** As a node of the previous release does, with only a filter. */
+  private void resolveTo(String login) {
+    nexus.respond(PolicyEndpoints.RESOLVE_SUBJECT.target(), 200, "{'login':'" + login + "'}");
+  }
+
   @Test
   void revokeTokensNamesWhatStillWorks() {
+    resolveTo("tenants/a/sso:x:y");
     nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 200,
         "{'revokedUntil':'2026-01-01T00:00:00Z','otherSubjects':['old']}");
     assertThat(shell.run("auth revoke-tokens tenants/a/sso:x:y").out()).contains("'tenants/a/sso:old'",
@@ -167,7 +174,7 @@ class AuthCommandsTest {
         "can log in again", "spike auth block tenants/a/sso:x:y");
     assertThat(nexus.requests.getLast()).endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}");
     assertThat(shell.run("auth revoke-tokens spiffe://spike.ist/people/ann@example.org").out())
-        .contains("can log in again", "name their login");
+        .contains("can log in again");
     assertThat(nexus.requests.getLast()).endsWith("{'spiffeId':'spiffe://spike.ist/people/ann_40example.org'}");
   }
 
@@ -179,6 +186,7 @@ class AuthCommandsTest {
 
   @Test
   void blockWarnsAboutLoginWithoutRecords() {
+    resolveTo("tenants/a/sso:x:y");
     nexus.respond(AuthEndpoints.BLOCK_LOGIN.target(), 200, "{}").respond(Routes.AUDIT_USES, 200,
         "{'copies':true,'login':'tenants/a/sso:x:y','gaps':[{'reason':'identity_unknown','message':'check its spelling'}]}");
     Shell.Result blocked = shell.run("auth block tenants/a/sso:x:y");

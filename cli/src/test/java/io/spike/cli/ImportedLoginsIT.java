@@ -151,7 +151,7 @@ class ImportedLoginsIT {
       assertThat(move.spike.logIn("eks", "web", stale)).isEmpty();
 
       move.runInTenant("auth issuer update eks --expiry-claim exp --yes");
-      assertThat(warnings(move.run(flags))).contains("--expiry-claim warnafter");
+      move.run(flags);
       assertThat(move.spike.logIn("eks", "web", stale)).as("an existing issuer keeps its logins").isPresent();
     }
   }

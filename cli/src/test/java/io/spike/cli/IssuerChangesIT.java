@@ -198,19 +198,6 @@ class IssuerChangesIT {
   }
 
   @Test
-  void kubernetesPresetHonorsWarnAfterOnlyForNewIssuer() {
-    String create = "auth issuer create pods --preset kubernetes --audience a --bound-claim a=b --issuer "
-        + provider.url();
-
-    run(create);
-    assertThat(run("auth issuer get pods").out()).contains("warnafter");
-
-    run("auth issuer update pods --expiry-claim exp --yes");
-    run(create);
-    assertThat(run("auth issuer get pods").out()).doesNotContain("warnafter");
-  }
-
-  @Test
   void requestByAccessorNamesRevokeTokens() {
     assertThat(List.of("revoke-accessor", "lookup-accessor", "renew-accessor", "accessors"))
         .map(route -> nexus.sendVault("POST", "auth/token/" + route, "{'accessor':'a'}", "").body())

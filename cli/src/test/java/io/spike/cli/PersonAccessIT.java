@@ -42,7 +42,7 @@ class PersonAccessIT {
     assertThat(access.run(0, "incident open person:alice")).contains("spike auth block " + id);
 
     assertThat(access.run(0, "auth block person:alice")).contains("'" + id + "' is blocked", path,
-        "role/superuser/alice, block that too");
+        "role/superuser/alice' is blocked");
     assertThat(alice.run("secret get " + path + " --request-id alice-blocked").err()).contains("ID is blocked");
     InProcessCluster.await("the denial is recorded",
         () -> access.nexus.shell().run("why alice-blocked").exitCode() == 0);

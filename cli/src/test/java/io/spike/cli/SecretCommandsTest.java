@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
@@ -476,6 +477,7 @@ class SecretCommandsTest {
 
   @Test
   void notFoundErrorIncludesServerMessage() {
+    nexus.respond(PolicyEndpoints.RESOLVE_SUBJECT.target(), 200, "{'login':'ci:job','logins':['ci:job']}");
     nexus.respond(AuthEndpoints.REVOKE_TOKENS.target(), 404, "{'err':'api_not_found'}", "X-Spike-Message",
         "there is no such issuer");
     assertThat(shell.run("auth revoke-tokens ci:job").err()).startsWith("Error: Resource not found.\n")

@@ -105,13 +105,13 @@ public final class AuthEndpoints {
       .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("unblock");
 
   /**
-   * Revoke all tokens of a login, or those that an SVID obtained, including batch tokens and tokens created from them.
+   * Revoke all tokens of a login, or of a SPIFFE ID, including batch tokens and tokens created from them.
    * The identity can log in again. A retry also revokes the tokens that were issued meanwhile.
    */
   public static final Endpoint<RevokeTokensRequest, RevokeTokensResponse> REVOKE_TOKENS = Endpoint
       .write(Routes.TOKENS, RevokeTokensRequest.class, RevokeTokensResponse.class, "token revoke").withAction("revoke");
 
-  /** Reject every credential with one exact SPIFFE ID, revoke its tokens, and open an incident about it. */
+  /** Reject every credential with one exact SPIFFE ID or with a person's IDs, revoke its tokens, and open an incident. */
   public static final Endpoint<BlockIdRequest, BlockIdResponse> BLOCK_ID = Endpoint
       .write(Routes.BLOCKED_IDS, BlockIdRequest.class, BlockIdResponse.class, "id block").withAction("block");
 

@@ -115,7 +115,7 @@ public final class PolicyEndpoints {
       .read(Routes.ACCESS, ListAccessRequest.class, ListAccessResponse.class, "policy explain")
       .withAction(Routes.ACTION_LIST);
 
-  /** Find the SPIFFE ID or login under which a subject appears in audit records. */
+  /** Find the logins and SPIFFE IDs that a subject stands for, and the filter for its audit records. */
   public static final Endpoint<ResolveSubjectRequest, ResolveSubjectResponse> RESOLVE_SUBJECT = Endpoint
       .read(Routes.ACCESS, ResolveSubjectRequest.class, ResolveSubjectResponse.class, "audit query")
       .withAction("resolve");

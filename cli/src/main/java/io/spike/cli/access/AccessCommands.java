@@ -10,9 +10,10 @@ public final class AccessCommands {
         ann@example.org           a person
         group:sso:payments        a team: the group payments of the issuer sso
         serviceaccount:web:shop   a pod: the Kubernetes service account shop in the namespace web
-        github:acme/shop          CI: the jobs of the repository acme/shop, on any branch, at the issuer github
+        github:acme/shop          CI: the jobs of the project acme/shop at the issuer github, on any branch
         role:github:deploy        everything that logs in with the role deploy of the issuer github
         approle:web               a login: ISSUER:SUBJECT, or ISSUER:ROLE for AppRole
+        person:ann, workload:web  the holder of certificates with that name
         spiffe://example.org/web  a SPIFFE ID
       Write a tenant's own issuer as tenants/TENANT/ISSUER.
 

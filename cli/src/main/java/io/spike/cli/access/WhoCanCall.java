@@ -3,6 +3,7 @@ package io.spike.cli.access;
 import io.spike.api.RoleGrant;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.text.ShellWord;
+import io.spike.cli.audit.AuditExposureReport;
 import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.audit.RowPrinter;
 import io.spike.cli.command.ClusterVerb;
@@ -22,7 +23,8 @@ record WhoCanCall(String path, String action, Format format, Console console) im
     WhoCanAnswer response = client.audit().onGap(gaps).whoCan(path, action);
     RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant",
         "seen");
-    response.identities().forEach(identity -> rows.printRow("identity", identity.actor(), identity.policy(),
+    response.identities().forEach(identity -> rows.printRow("identity",
+        AuditExposureReport.withLogin(format, identity.actor(), identity.login()), identity.policy(),
         identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
     response.patterns().forEach(pattern -> rows.printRow("pattern",
         pattern.pattern() + (pattern.condition().isEmpty() ? "" : " where " + pattern.condition()),

@@ -4,6 +4,7 @@ import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
+import io.spike.api.access.EscapedIds;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.TimeRangeFlags;
@@ -56,9 +57,9 @@ public final class AuditExposureReport extends ClusterVerb {
       return fetch(audit, console, request(""), notes);
     }
 
-    List<SecretUse> fetchUsesOfLogin(String login) {
+    List<SecretUse> fetchUsesOf(String actor, String login) {
       return fetch(audit, console,
-          new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
+          new SecretUsesRequest("", actor, timeRange.since(), timeRange.until(), "", ignoredKeys, login,
               copies, allKeys, 0),
           notes);
     }
@@ -204,11 +205,11 @@ public final class AuditExposureReport extends ClusterVerb {
       boolean isDone = true;
       if (rotation != null && !rotation.isDryRun()) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
-        isDone = rotation.run(client, filter.select(query.run(before), before::fetchUsesOfLogin));
+        isDone = rotation.run(client, filter.select(query.run(before), before::fetchUsesOf));
       }
       QueryContext context = contexts.apply(client, new AuditGapCollector());
       List<SecretUse> all = query.run(context);
-      List<SecretUse> debt = filter.select(all, context::fetchUsesOfLogin);
+      List<SecretUse> debt = filter.select(all, context::fetchUsesOf);
       if (!all.isEmpty())
         filter.reportUnknown(client, all, context.gaps);
       String empty = !all.isEmpty()
@@ -241,25 +242,24 @@ public final class AuditExposureReport extends ClusterVerb {
     return exitCode;
   }
 
-  /** Prints the blast radius of a login as a table, and returns the exit code. */
-  public static int printForLogin(SpikeClient client, Console console, String login) {
-    return printFor(client, console, "", login);
-  }
-
-  /** The same for a SPIFFE ID. */
-  public static int printForId(SpikeClient client, Console console, String id) {
-    return printFor(client, console, id, "");
-  }
-
-  private static int printFor(SpikeClient client, Console console, String id, String login) {
+  /** Prints the blast radius of an actor or a login as a table, and returns the exit code. */
+  public static int printFor(SpikeClient client, Console console, String actor, String login) {
     Set<String> notes = new LinkedHashSet<>();
     AuditGapCollector gaps = new AuditGapCollector();
     List<SecretUse> uses = fetch(gaps.listenTo(client.audit()), console,
-        new SecretUsesRequest("", id, null, null, "", List.of(), login), page -> notes.addAll(page.notes()));
+        new SecretUsesRequest("", actor, null, null, "", List.of(), login), page -> notes.addAll(page.notes()));
     int exitCode = print(console, Format.HUMAN, uses,
-        "no secrets are recorded as exposed to this " + (id.isEmpty() ? "login" : "ID"), gaps);
+        "no secrets are recorded as exposed to this " + (actor.isEmpty() ? "login" : AuditSubject.isId(actor) ? "ID" : "subject"), gaps);
     notes.forEach(console::notice);
     return exitCode;
+  }
+
+  /** A SPIFFE ID can be an opaque number, so a table also shows the login, unless the ID has that name. */
+  public static String withLogin(Format format, String id, String login) {
+    return format != Format.HUMAN || login.isEmpty()
+        || EscapedIds.toReadable(id).endsWith("/" + login.substring(login.indexOf(':') + 1))
+            ? id
+            : id + " (login " + login + ")";
   }
 
   private static int print(Console console, Format format, List<SecretUse> uses, String emptyMessage,
@@ -273,7 +273,7 @@ public final class AuditExposureReport extends ClusterVerb {
     for (SecretUse use : uses) {
       rows.printRow(use.path(), use.version(), use.state().wire(),
           use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
-          use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
+          withLogin(format, use.actor(), use.login()), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
           noteColumn(use));
     }
     return rows.finish(console, emptyMessage, gaps);

@@ -138,6 +138,9 @@ public final class AuditQueryCommand extends ClusterVerb {
     return client -> {
       ResolveSubjectResponse subject = actor.resolve(client, parsed.value(LOGIN, ""));
       AuditQuery query = filters.actor(subject.actor()).login(subject.login()).build();
+      if (!file.isEmpty() && !query.actor().isEmpty() && !AuditSubject.isId(query.actor()))
+        throw CommandException.usage(PROVE + " covers one SPIFFE ID or login pattern, and " + query.actor()
+            + " can have several; find them with " + GROUP_BY + " actor or login, and prove each.");
       from.requireInLog(client);
       to.requireInLog(client);
       try (QueryProgress progress = new QueryProgress(console)) {

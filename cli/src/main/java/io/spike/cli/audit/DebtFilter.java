@@ -13,7 +13,8 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,26 +40,32 @@ record DebtFilter(List<String> paths, String actor, String login) {
         parsed.has(ACTOR) ? AuditSubject.parse(parsed.value(ACTOR, "")).text() : "", login);
   }
 
-  /** Returns a filter whose actor is a SPIFFE ID, which the following methods need. */
+  /** Returns the filter that the server makes of the actor, which the following methods need. */
   DebtFilter resolve(SpikeClient client) throws CommandException {
     ResolveSubjectResponse subject = new AuditSubject(actor).resolve(client, login);
     return new DebtFilter(paths, subject.actor(), subject.login());
   }
 
-  /** @param usesOfLogin is needed because a row names only a SPIFFE ID, which several logins can share */
-  List<SecretUse> select(List<SecretUse> debt, Function<String, List<SecretUse>> usesOfLogin) {
-    Set<List<String>> known = login.isEmpty()
-        ? Set.of()
-        : usesOfLogin.apply(login).stream().filter(use -> use.state() == SecretUse.State.CURRENT).map(DebtFilter::key)
-            .collect(Collectors.toSet());
-    return debt.stream().filter(use -> actor.isEmpty() || use.actor().equals(actor))
+  /** @param usesOf finds the uses of an actor or a login, because a row names only a SPIFFE ID, which logins can share */
+  List<SecretUse> select(List<SecretUse> debt, BiFunction<String, String, List<SecretUse>> usesOf) {
+    return debt.stream().filter(use -> !AuditSubject.isId(actor) || use.actor().equals(actor))
         .filter(use -> paths.isEmpty() || paths.stream().anyMatch(path -> isWithin(use.path(), path)))
-        .filter(use -> login.isEmpty() || known.contains(key(use))).toList();
+        .filter(isKnownTo(AuditSubject.isId(actor) ? "" : actor, "", usesOf).and(isKnownTo("", login, usesOf)))
+        .toList();
+  }
+
+  private static Predicate<SecretUse> isKnownTo(String subject, String login,
+      BiFunction<String, String, List<SecretUse>> usesOf) {
+    if (subject.isEmpty() && login.isEmpty())
+      return _ -> true;
+    Set<List<String>> known = usesOf.apply(subject, login).stream()
+        .filter(use -> use.state() == SecretUse.State.CURRENT).map(DebtFilter::key).collect(Collectors.toSet());
+    return use -> known.contains(key(use));
   }
 
   /** Reports each criterion that names nothing, so that a typing error does not look like an empty debt. */
   void reportUnknown(SpikeClient client, List<SecretUse> debt, AuditGapCollector gaps) {
-    if (!actor.isEmpty() && debt.stream().noneMatch(use -> use.actor().equals(actor)))
+    if (AuditSubject.isId(actor) && debt.stream().noneMatch(use -> use.actor().equals(actor)))
       client.audit().onGap(gaps).uses(new SecretUsesRequest("", actor, null, null, "", List.of(), ""));
     List<String> unknown = paths.stream()
         .filter(path -> debt.stream().noneMatch(use -> isWithin(use.path(), path)) && !exists(client, path)).toList();

@@ -58,7 +58,7 @@ final class IncidentOpen extends ClusterVerb {
             Flag.value("SOURCE", "search for a leaked value: - for a hidden prompt or standard input, or @FILE", VALUE)
                 .repeatable())
         .with(Flag.value("TEXT", "why; recorded in the log", REASON))
-        .with(Flag.toggle("block its logins, or the certificate of person:NAME, without a prompt", BLOCK))
+        .with(Flag.toggle("block its logins, or the certificates of person:NAME or workload:NAME, without a prompt", BLOCK))
         .with(Flag.value("TENANT", "cover only this tenant, whose pilots then see the incident", TENANT))
         .with(Flag.toggle("list the items without storing or blocking anything; exit with 9 if some may be missing",
             DRY_RUN))
@@ -130,7 +130,9 @@ final class IncidentOpen extends ClusterVerb {
   private static List<String> loginsToBlock(ParsedArguments parsed, Console console, IncidentCalls.Scan scan)
       throws CommandException {
     // For other subjects, scripts rely on --block leaving a workload's certificates alone.
-    Set<String> kinds = parsed.arguments().getFirst().startsWith("person:") ? Set.of("login", "svid") : Set.of("login");
+    Set<String> kinds = parsed.arguments().getFirst().matches("(person|workload):.*")
+        ? Set.of("login", "svid")
+        : Set.of("login");
     if (parsed.has(BLOCK) && !kinds.contains("svid"))
       scan.items().stream().filter(item -> item.kind().equals("svid") && item.state() == IncidentItem.State.EXPOSED)
           .forEach(item -> console

@@ -80,19 +80,8 @@ final class IssuerCreate extends ClusterVerb {
       String nextStep = roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
           : "Role 'default' logs callers in as " + spiffeId;
-      if (preset == IssuerPreset.KUBERNETES && !parsed.has(IssuerFlags.EXPIRY_CLAIM))
-        createWithWarnAfter(writer, desired, nextStep);
-      else
-        writer.create(desired, nextStep);
+      writer.create(desired, nextStep);
       return ExitCode.OK;
     };
-  }
-
-  /** The preset must also work when a script repeats the creation of an existing issuer. */
-  private static void createWithWarnAfter(IssuerWriter writer, Issuer desired, String nextStep)
-      throws CommandException {
-    boolean isEnabled = IssuerLookup.find(writer.client(), desired.tenant(), desired.name())
-        .map(Issuer::expireAtWarnAfter).orElse(true);
-    writer.create(desired.toBuilder().expireAtWarnAfter(isEnabled).build(), nextStep);
   }
 }

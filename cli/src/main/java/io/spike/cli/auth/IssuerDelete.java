@@ -21,7 +21,7 @@ final class IssuerDelete extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Confirmation.addTo(IssuerFlags.addTenantTo(
-        Command.named("delete", "<name>", "Delete an issuer and revoke all its tokens. Prompts for confirmation.")));
+        Command.named("delete", "<name>", "Delete an issuer and revoke all its tokens. Its blocks stay. Prompts for confirmation.")));
   }
 
   @Override
@@ -29,13 +29,6 @@ final class IssuerDelete extends ClusterVerb {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
       Issuer issuer = IssuerLookup.get(client, IssuerFlags.tenant(parsed), name);
-      if (!issuer.blockedSubjects().isEmpty())
-        console.notice(
-            "warning: this also deletes the issuer's blocks; to create it again with them, first save 'spike auth issuer get -f yaml'");
-      if (!issuer.blockedSubjects().isEmpty() && issuer.tenant().isEmpty() && !issuer.isAppRole())
-        console.notice(
-            "warning: blocked people can then log in at tenants' issuers of this provider, unless another system"
-                + " issuer has it; create that one first, and it takes over the blocks");
       if (Confirmation.confirm(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
         client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
         console.out().println("Issuer '" + name + "' deleted.");

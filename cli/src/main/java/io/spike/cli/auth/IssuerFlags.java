@@ -63,8 +63,8 @@ final class IssuerFlags {
     return addBoundClaimTo(addTenantTo(command))
         .with(Flag.value("URL", "the 'iss' claim that JWTs must have", ISSUER))
         .with(Flag.toggle("also accept JWTs without an 'iss' claim, such as Nomad's", ALLOW_MISSING_ISS))
-        .with(Flag.value("CLAIM", "exp, or warnafter to end a pod's default token after an hour instead of a year"
-            + " (default: exp; warnafter for the kubernetes preset)", EXPIRY_CLAIM).withChoices("exp", "warnafter"))
+        .with(Flag.value("CLAIM", "warnafter, which ends a pod's default token after an hour, or exp to accept it for"
+            + " up to a year (default: warnafter)", EXPIRY_CLAIM).withChoices("exp", "warnafter"))
         .with(Flag.value("ROLE", "the role of logins that name none (default: the role 'default')", DEFAULT_ROLE))
         .with(Flag.value("AUDIENCE", "an 'aud' claim to accept", AUDIENCE).repeatable())
         .with(Flag.value("URL", "find the signing keys by OpenID Connect discovery at this URL", DISCOVERY_URL))
@@ -127,6 +127,7 @@ final class IssuerFlags {
           .clientSecretPublic(clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC))
           .defaultRole(parsed.value(DEFAULT_ROLE, old.defaultRole()))
           .expireAtWarnAfter(parsed.has(EXPIRY_CLAIM) ? expiryClaim.equals("warnafter") : old.expireAtWarnAfter())
+          .ignoreWarnAfter(parsed.has(EXPIRY_CLAIM) ? expiryClaim.equals("exp") : old.ignoreWarnAfter())
           .allowMissingIss(parsed.has(ALLOW_MISSING_ISS) || old.allowMissingIss())
           .build();
     };

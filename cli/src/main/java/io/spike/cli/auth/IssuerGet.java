@@ -91,7 +91,8 @@ final class IssuerGet extends ClusterVerb {
     Table settings = new Table("Name:", issuer.name());
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
         {"Issuer:", issuer.issuer()}, {"Missing iss:", issuer.allowMissingIss() ? "allowed" : ""},
-        {"Expiry claim:", issuer.expireAtWarnAfter() ? "warnafter" : ""}, {"Default role:", issuer.defaultRole()},
+        {"Expiry claim:", issuer.ignoreWarnAfter() ? "exp" : issuer.expireAtWarnAfter() ? "warnafter" : ""},
+        {"Default role:", issuer.defaultRole()},
         {"No token creation:", issuer.roles().stream().filter(role -> !role.canCreateTokens()).map(IssuerRole::name)
             .collect(Collectors.joining(", "))},
         {"Audiences:", String.join(", ", issuer.audiences())},

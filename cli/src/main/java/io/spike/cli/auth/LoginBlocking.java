@@ -4,7 +4,6 @@ import io.spike.api.BlockIdRequest;
 import io.spike.api.BlockIdResponse;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.BlockLoginResponse;
-import io.spike.api.IssuerRequest;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.audit.AuditExposureReport;
@@ -14,16 +13,15 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.LoginArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The commands {@code spike auth block} and {@code unblock}. */
 final class LoginBlocking extends ClusterVerb {
-
-  private static final String SCHEME = "spiffe:";
-  private static final String PERSON = "person";
 
   private final boolean isBlock;
 
@@ -36,71 +34,63 @@ final class LoginBlocking extends ClusterVerb {
   protected Command declareCommand() {
     return isBlock
         ? Command.named("block", "<who>",
-            "Block a login or SPIFFE ID, revoke its tokens, and open an incident that lists what it took.",
+            "Block an identity, revoke its tokens, and open an incident that lists what it took.",
             """
-                A login is ISSUER:SUBJECT, or tenants/TENANT/ISSUER:SUBJECT, as audit records show it. Case is ignored.
+                WHO is one identity as in 'spike access grant'. The command blocks all its logins or certificates.
                 A person's block also holds at the provider's other issuers: in all tenants for a system issuer, else in its tenant.
-                For a certificate, name its exact SPIFFE ID, or person:NAME. Only a superuser can block those.
-
+                person:NAME covers the certificates with that name under every built-in role. Only a superuser can block those.
+                Exits with 10 if a part could not be blocked, and with 9 if the identity or its reads are not fully known.
                 Examples:
-                  spike auth block sso:ann@example.org
-                  spike auth block person:alice
-                  spike auth block spiffe://example.org/spike/pilot/role/superuser/alice""")
-        : Command.named("unblock", "<who>", "Lift the block of a login or SPIFFE ID. Its earlier tokens stay revoked.");
+                  spike auth block ann@example.org
+                  spike auth block github:acme/shop
+                  spike auth block person:alice""")
+        : Command.named("unblock", "<who>", "Lift the block of an identity. Its earlier tokens stay revoked.");
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    String who = parsed.arguments(1, 1).getFirst();
-    if (who.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-      return changeId(who, console);
-    Call byLogin = changeLogin(who, console);
-    return who.startsWith(PERSON + ":")
-        ? client -> (hasIssuerNamedPerson(client) ? byLogin : changeId(who, console)).run(client)
-        : byLogin;
-  }
-
-  /** Its logins keep their spelling. The server's resolver needs the audit index, whose lag must not delay a block. */
-  private static boolean hasIssuerNamedPerson(SpikeClient client) {
-    return client.call(AuthEndpoints.LIST_ISSUERS, IssuerRequest.extended("", "")).issuers().stream()
-        .anyMatch(issuer -> issuer.name().equals(PERSON));
-  }
-
-  private Call changeId(String who, Console console) {
+    String who = SubjectTargets.requireName(parsed.arguments(1, 1).getFirst());
     return client -> {
-      BlockIdResponse response = client.call(isBlock ? AuthEndpoints.BLOCK_ID : AuthEndpoints.UNBLOCK_ID,
-          new BlockIdRequest(who, ""));
-      String id = response.spiffeId();
-      console.out().println("SPIFFE ID '" + EscapedIds.toReadable(id) + (isBlock
-          ? "' is blocked, and its tokens are revoked."
-          : "' is unblocked. All its unexpired certificates work again."));
-      response.warnings().forEach(warning -> console.notice("warning: " + warning));
+      SubjectTargets targets = SubjectTargets.resolve(client, console, who, !isBlock);
+      Set<String> incidents = new LinkedHashSet<>();
+      if (!targets.subject.spiffeIds().isEmpty())
+        targets.apply(String.join(", ", targets.subject.spiffeIds()), !isBlock,
+            () -> incidents.add(changeIds(client, console, who)));
+      for (String login : targets.subject.logins())
+        targets.apply(login, !isBlock, () -> incidents.add(changeLogin(client, console, login)));
+      int exitCode = targets.finish();
       if (!isBlock)
-        return ExitCode.OK;
-      printIncident(client, console, id, response.incident());
-      return AuditExposureReport.printForId(client, console, id);
+        return exitCode;
+      incidents.forEach(incident -> printIncident(client, console, who, incident));
+      return Math.max(exitCode,
+          AuditExposureReport.printFor(client, console, targets.subject.actor(), targets.subject.login()));
     };
   }
 
-  private Call changeLogin(String login, Console console) throws CommandException {
+  /** Returns the incident's ID. */
+  private String changeIds(SpikeClient client, Console console, String who) {
+    BlockIdResponse response = client.call(isBlock ? AuthEndpoints.BLOCK_ID : AuthEndpoints.UNBLOCK_ID,
+        new BlockIdRequest(who, ""));
+    Stream.concat(Stream.of(response.spiffeId()), response.otherIds().stream())
+        .forEach(id -> console.out().println("SPIFFE ID '" + EscapedIds.toReadable(id) + (isBlock
+            ? "' is blocked, and its tokens are revoked."
+            : "' is unblocked. All its unexpired certificates work again.")));
+    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+    return response.incident();
+  }
+
+  /** Returns the incident's ID. */
+  private String changeLogin(SpikeClient client, Console console, String login) throws CommandException {
     BlockLoginRequest request = LoginArgument.parse(login);
-    return client -> {
-      BlockLoginResponse response = client.call(isBlock ? AuthEndpoints.BLOCK : AuthEndpoints.UNBLOCK, request);
-      console.out()
-          .println("Login '" + login + (isBlock ? "' is blocked, and its tokens are revoked." : "' is unblocked."));
-      response.warnings().forEach(warning -> console.notice("warning: " + warning));
-      if (isBlock)
-        printIncident(client, console, login, response.incident());
-      int exitCode = isBlock ? AuditExposureReport.printForLogin(client, console, login) : ExitCode.OK;
-      for (String subject : response.blockedSubjects()) {
-        String other = login.substring(0, login.length() - request.subject().length()) + subject;
-        console.out().println("The same account has used '" + other
-            + (isBlock ? "', which is blocked too." : "', and cannot log in until that is unblocked too."));
-        if (isBlock)
-          exitCode = Math.max(exitCode, AuditExposureReport.printForLogin(client, console, other));
-      }
-      return exitCode;
-    };
+    BlockLoginResponse response = client.call(isBlock ? AuthEndpoints.BLOCK : AuthEndpoints.UNBLOCK, request);
+    console.out()
+        .println("Login '" + login + (isBlock ? "' is blocked, and its tokens are revoked." : "' is unblocked."));
+    String issuer = login.substring(0, login.length() - request.subject().length());
+    for (String subject : response.blockedSubjects())
+      console.out().println("The same account has used '" + issuer + subject
+          + (isBlock ? "', which is blocked too." : "', and cannot log in until that is unblocked too."));
+    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+    return response.incident();
   }
 
   /** The block holds whatever happens here. */

@@ -1,9 +1,9 @@
 package io.spike.cli.auth;
 
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.RevokeTokensRequest;
 import io.spike.api.RevokeTokensResponse;
-import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.text.ShellWord;
 import io.spike.cli.command.ClusterVerb;
@@ -11,17 +11,21 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.LoginArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.identity.SpiffeId;
+import io.spike.client.SpikeClient;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The {@code spike auth revoke-tokens} command. */
 final class RevokeTokens extends ClusterVerb {
 
-  private static final String SCHEME = "spiffe:/";
   private static final String REFUSE_JWTS = "--refuse-earlier-jwts";
 
   RevokeTokens() {
@@ -32,8 +36,8 @@ final class RevokeTokens extends ClusterVerb {
   protected Command declareCommand() {
     return Command.named("revoke-tokens", "<who>", "Revoke all tokens of a login or an SVID, without blocking it.",
         """
-            Name a login as ISSUER:SUBJECT or tenants/TENANT/ISSUER:SUBJECT; case is ignored. A SPIFFE ID selects only the
-            tokens that an SVID obtained. Batch tokens and tokens created from others are included. The identity can log in again.
+            WHO is one identity as in 'spike access grant'. A SPIFFE ID selects all tokens with that ID, also those of logins.
+            Batch tokens and tokens created from others are included. The identity can log in again.
 
             Examples:
               spike auth revoke-tokens approle:web
@@ -45,62 +49,63 @@ final class RevokeTokens extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    String who = parsed.arguments(1, 1).getFirst();
-    if (!who.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-      return revokeByLogin(who, parsed.has(REFUSE_JWTS), console);
-    if (parsed.has(REFUSE_JWTS))
-      throw CommandException.usage(REFUSE_JWTS + " requires a login, as ISSUER:SUBJECT.");
-    return revokeById(who, console);
-  }
-
-  private static Call revokeById(String who, Console console) throws CommandException {
-    String id;
-    try {
-      id = SpiffeId.parse(EscapedIds.fromReadable(who)).toString();
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
-    }
+    String who = SubjectTargets.requireName(parsed.arguments(1, 1).getFirst());
+    boolean refusesJwts = parsed.has(REFUSE_JWTS);
     return client -> {
-      client.call(AuthEndpoints.REVOKE_TOKENS, new RevokeTokensRequest(id, "", "", ""));
-      console.out().println("All tokens that an SVID obtained for '" + id + "' are revoked.");
-      console.out().println("The SVID still works and can log in again; to stop that, run 'spike auth block " + id
-          + "', or remove its entry in SPIRE.");
-      console.out().println("Tokens that an issuer gave this ID stay valid; to revoke those, name their login.");
-      console.out().println(spellingAdvice("actor"));
-      return ExitCode.OK;
-    };
-  }
-
-  private static Call revokeByLogin(String login, boolean refusesJwts, Console console) throws CommandException {
-    BlockLoginRequest names = LoginArgument.parse(login);
-    RevokeTokensRequest request = new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject(),
-        refusesJwts);
-    String issuer = login.substring(0, login.indexOf(':') + 1);
-    return client -> {
-      RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, request);
-      console.out().println("All tokens of login '" + login + "' are revoked.");
-      for (String subject : response.otherSubjects())
-        console.out().println("The same account has used '" + issuer + subject
-            + "', whose tokens are revoked too.");
-      response.warnings().forEach(warning -> console.notice("warning: " + warning));
-      Instant refusedUntil = response.jwtsRefusedUntil();
-      if (refusedUntil != null) {
-        console.out().println(
-            "Its JWTs issued up to " + refusedUntil.truncatedTo(ChronoUnit.SECONDS) + " no longer log in.");
-        console.out().println("Healthy pods with this login now wait for their next JWT, by default for up to 48"
-            + " minutes; restart them to get one at once.");
-      } else {
-        console.out().println("It can log in again with a valid JWT or secret ID; to stop that, run 'spike auth block "
-            + ShellWord.of(login) + "'.");
-        console.out().println("If a JWT has leaked, repeat this command with " + REFUSE_JWTS + ".");
+      SubjectTargets targets = SubjectTargets.resolve(client, console, who, false);
+      ResolveSubjectResponse subject = targets.subject;
+      if (refusesJwts && subject.logins().isEmpty())
+        throw CommandException.usage(REFUSE_JWTS + " requires a login, as ISSUER:SUBJECT.");
+      Set<String> done = new HashSet<>();
+      List<Instant> refusals = new ArrayList<>();
+      for (String login : Stream.concat(subject.logins().stream(), subject.coveredLogins().stream()).toList()) {
+        if (done.add(login))
+          targets.apply(login, false,
+              () -> revokeByLogin(client, console, login, refusesJwts, done).ifPresent(refusals::add));
       }
-      console.out().println(spellingAdvice("login"));
-      return ExitCode.OK;
+      for (String id : subject.spiffeIds())
+        targets.apply(id, false, () -> revokeById(client, console, id));
+      int exitCode = targets.finish();
+      printNextSteps(console, who, !subject.logins().isEmpty(), refusals);
+      return exitCode;
     };
   }
 
-  private static String spellingAdvice(String field) {
-    return "Whether this name had any token is unknown; check its spelling against 'spike audit query --group-by "
-        + field + "'.";
+  private static void revokeById(SpikeClient client, Console console, String id) {
+    RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, new RevokeTokensRequest(id, "", "", ""));
+    console.out().println("All tokens of '" + id + "' are revoked.");
+    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+  }
+
+  /** Adds the account's other logins to {@code done}, and returns the time up to which JWTs are refused. */
+  private static Optional<Instant> revokeByLogin(SpikeClient client, Console console, String login, boolean refusesJwts,
+      Set<String> done) throws CommandException {
+    BlockLoginRequest names = LoginArgument.parse(login);
+    RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS,
+        new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject(), refusesJwts));
+    console.out().println("All tokens of login '" + login + "' are revoked.");
+    for (String subject : response.otherSubjects()) {
+      String other = login.substring(0, login.indexOf(':') + 1) + subject;
+      done.add(other);
+      console.out().println("The same account has used '" + other + "', whose tokens are revoked too.");
+    }
+    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+    return Optional.ofNullable(response.jwtsRefusedUntil());
+  }
+
+  private static void printNextSteps(Console console, String who, boolean hasLogins, List<Instant> refusals) {
+    if (!refusals.isEmpty()) {
+      console.out().println(
+          "Its JWTs issued up to " + refusals.getFirst().truncatedTo(ChronoUnit.SECONDS) + " no longer log in.");
+      console.out().println("Healthy pods with this login now wait for their next JWT, by default for up to 48"
+          + " minutes; restart them to get one at once.");
+    } else {
+      console.out().println("It can log in again with a valid " + (hasLogins ? "" : "SVID, ")
+          + "JWT or secret ID; to stop that, run 'spike auth block " + ShellWord.of(who) + "'.");
+      if (hasLogins)
+        console.out().println("If a JWT has leaked, repeat this command with " + REFUSE_JWTS + ".");
+    }
+    console.out().println("Whether this name had any token is unknown; check its spelling against 'spike audit query"
+        + " --group-by " + (hasLogins ? "login" : "actor") + "'.");
   }
 }

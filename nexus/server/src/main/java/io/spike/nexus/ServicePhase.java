@@ -102,7 +102,7 @@ final class ServicePhase {
         .add(auditing.startIncidents(accessRules, auth, recording.drain::flushAll,
             replication.admission::hasRoomForNodeWrites));
     incidentMonitor = incidents.monitor;
-    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(incidents), auth.routes(incidents.incidents),
+    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(incidents), auth.routes(incidents),
         CipherFeature.routes(node, keys.tenantRotations),
         auditing.routes(accessRules, tenants, incidents),
         tenants.routes(secrets, policies, auth, grants, maintenance.scopeUsage, identity),

@@ -16,10 +16,17 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.AccountDirectory;
+import io.spike.nexus.issuer.GroupDirectory;
+import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.issuer.RoleDirectory;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +68,17 @@ class AuditIndexRebuildIT {
         "");
     return trail
         .query(new Call(permissions, "asks", ReadMode.DEFAULT, Call.deadlineFromNow()), new AuditQuery(null, "", "",
-            FOLDER, "", "", "", "", "", null, null, 0, 0, "", 0, ""))
+            FOLDER, "", "", "", "", "", null, null, 0, 0, "", 0, ""), callers())
         .value();
+  }
+
+  private KnownCallers callers() throws Exception {
+    EventStore store = cluster.leaderStore();
+    IssuerRegistry issuers = new IssuerRegistry(store, cluster.roles, Instant::now);
+    LogWriter writer = new LogWriter(store, _ -> new CompletableFuture<>(), Instant::now);
+    return new KnownCallers(issuers, new GroupDirectory(store, writer, issuers),
+        new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"),
+        new AccountDirectory(store, writer, issuers), cluster.roles, Instant::now);
   }
 
   @Test

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentResponse;
-import io.spike.api.IssuerChange;
-import io.spike.api.IssuersAnswer;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
-import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.Codecs;
 import io.spike.store.cluster.FeatureLevel;
 import java.net.InetAddress;
@@ -75,7 +72,7 @@ class ProviderBlockIT {
   }
 
   @Test
-  void newIssuerRejectsLeaverUntilSourceIsDeleted() throws Exception {
+  void newIssuerRejectsLeaverAlsoAfterSourceIsDeleted() throws Exception {
     logIn(name);
     String id = closeIncident();
 
@@ -91,8 +88,8 @@ class ProviderBlockIT {
 
     deleteSystemIssuer();
 
-    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
-    assertThat(canLogIn("team")).isTrue();
+    assertThat(canLogIn("team")).isFalse();
+    assertThat(superuser.unresolved(id)).isEmpty();
   }
 
   @Test
@@ -132,35 +129,48 @@ class ProviderBlockIT {
   }
 
   @Test
-  void movingSourceToAnotherProviderReopensIncident() throws Exception {
+  void blockHoldsAfterSourceMovesToAnotherProvider() throws Exception {
     create(name, "team", "email", t.provider);
     String id = closeIncident();
-    assertThat(superuser.debtReport().openIncidents()).doesNotContain(id);
 
     t.admin.ok(Routes.ISSUERS, definition("", name, "email", t.provider).replace(iss, iss + "/new"));
 
+    assertThat(canLogIn("team")).isFalse();
+    assertThat(superuser.debtReport().openIncidents()).doesNotContain(id);
+    superuser.unblock("", name, ann);
     assertThat(canLogIn("team")).isTrue();
-    assertThat(superuser.debtReport().openIncidents()).contains(id);
-    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann));
   }
 
   @Test
-  void deletingSourceReopensIncidentOfBlock() throws Exception {
+  void blockOutlivesIssuerUntilUnblock() throws Exception {
     create(name, "team", "email", t.provider);
     create(name, "opaque", "sub", t.provider);
     logIn(name);
-    String id = superuser.block("", name, ann);
-    superuser.resolve(id, item -> item.kind().equals("gap"), true);
-    assertThat(superuser.close(id)).isEqualTo(200);
+    AuditCaller token = logIn("opaque");
+    superuser.block("", name, ann);
+    TestIssuer replaced = new TestIssuer();
 
     deleteSystemIssuer();
+    assertThat(canLogIn("opaque")).isFalse();
+    create("", name, "email", replaced);
 
+    assertThat(canLogIn(name, jwt(replaced, "u1", ann))).isFalse();
+    assertThat(canLogIn("team")).isFalse();
+    superuser.unblock("", name, ann);
+    assertThat(canLogIn(name, jwt(replaced, "u1", ann))).isTrue();
     assertThat(canLogIn("opaque")).isTrue();
-    assertThat(superuser.unresolved(id)).contains("exposed login " + t.login("team:" + ann),
-        "exposed login " + t.login("opaque:u1"));
-    superuser.block(name, "team", ann);
-    superuser.block(name, "opaque", "u1");
-    assertThat(superuser.unresolved(id)).isEmpty();
+    assertThat(t.read(token, "shared/key")).isIn(401, 403);
+  }
+
+  @Test
+  void recreatedWorkloadIssuerKeepsBlocks() throws Exception {
+    create(name, "deploy", "sub", t.provider);
+    t.responder.block(name, "deploy", "u1");
+    t.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'" + name + "','name':'deploy'}");
+
+    create(name, "deploy", "sub", t.provider);
+
+    assertThat(canLogIn("deploy")).isFalse();
   }
 
   @Test
@@ -174,28 +184,18 @@ class ProviderBlockIT {
   }
 
   @Test
-  void changeThatLiftsBlocksSaysSo() throws Exception {
+  void changeOfKeysLiftsNoBlock() throws Exception {
     create(name, "team", "email", t.provider);
-    TestIssuer rotated = new TestIssuer();
-    String source = definition("", name, "email", rotated);
-    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.CHECK_ISSUER, source).changes())
-        .noneMatch(IssuerChange::removal);
+    AuditCaller token = logIn("team");
     superuser.block("", name, ann);
-    String lifted = "the blocks of " + name + " at " + t.login("team");
+    TestIssuer rotated = new TestIssuer();
 
-    for (IssuersAnswer review : List.of(PeopleFixture.call(t.admin, AuthEndpoints.CHECK_ISSUER, source),
-        PeopleFixture.call(t.pilot, AuthEndpoints.CHECK_ISSUER, definition(name, "team", "email", rotated)))) {
-      assertThat(review.changes()).contains(new IssuerChange(lifted, true, true));
-      assertThat(review.warnings()).anyMatch(warning -> warning.text().contains(lifted));
-    }
-    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.PUT_ISSUER, source).warnings())
-        .anyMatch(warning -> warning.text().contains(lifted));
-    assertThat(canLogIn("team")).isTrue();
-
+    assertThat(t.pilot.post(Routes.ISSUERS, definition(name, "team", "email", rotated)).status()).isEqualTo(400);
+    create("", name, "email", rotated);
+    assertThat(canLogIn("team")).isFalse();
+    assertThat(t.read(token, "shared/key")).isIn(401, 403);
     create(name, "team", "email", rotated);
     assertThat(canLogIn("team", jwt(rotated, "u1", ann))).isFalse();
-    assertThat(PeopleFixture.call(t.admin, AuthEndpoints.PUT_ISSUER, source).warnings())
-        .noneMatch(warning -> warning.text().contains(lifted));
   }
 
   @Test

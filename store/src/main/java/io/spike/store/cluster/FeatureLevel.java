@@ -56,6 +56,12 @@ public final class FeatureLevel {
    * unintended access that earlier releases stored.
    */
   public static final int UPGRADE_REPAIRS = 8;
+  /** From this level on, a block outlives its issuer and that issuer's keys, and can name a CI project. */
+  public static final int LASTING_BLOCKS = 8;
+
+  /** From this level on, a JWT expires at its claim warnafter unless its issuer is set to ignore that. */
+  public static final int DEFAULT_WARN_AFTER = 8;
+
   /** From this level on, a role can filter the groups of a login. */
   public static final int GROUP_FILTERS = 6;
   /** From this level on, an issuer can name its default role, honor warnafter, do without iss, and deny token creation. */

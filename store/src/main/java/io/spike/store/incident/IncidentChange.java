@@ -19,7 +19,8 @@ public sealed interface IncidentChange {
    *
    * @param entry for a path, an entry of a secret whose full path starts with it; 0 if {@code name} has the whole subject
    * @param pathLength the length of that path
-   * @param findings for a value, its matches and gaps, which no later scan could find
+   * @param findings for a value, its matches and gaps, which no later scan could find; for a subject with several SPIFFE
+   *     IDs, their items
    */
   record Opening(SubjectType type, String name, long entry, int pathLength, long since,
       long until, List<Finding> findings) implements IncidentChange {

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.projection.TenantNames;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param until end time, exclusive
  * @param from sequence of the first entry
  * @param to sequence of the last entry
- * @param login selects records by their login; null for all
+ * @param caller selects records by their actor, presenter and login; null for all
  */
 public record AuditFilter(@Nullable Integer tenant, String actor, String path, String prefix, String operation,
     String outcome, String policy, String request, String node, long since, long until, long from, long to,
-    @Nullable Predicate<String> login) {
+    @Nullable Predicate<AccessRecord> caller) {
 
   /** Matches successful requests. */
   public static final String DONE = "done";
@@ -42,72 +43,79 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
 
   public AuditFilter inTenant(@Nullable Integer tenant) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter byActor(String actor) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter onPath(String path) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter underPrefix(String prefix) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter withOperation(String operation) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter withOutcome(String outcome) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter withPolicy(String policy) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter withRequest(String request) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter onNode(String node) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter since(long since) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter until(long until) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter from(long from) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
   public AuditFilter to(long to) {
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, caller);
   }
 
+  /** Adds a condition on the login, unless it is null. */
   public AuditFilter byLogin(@Nullable Predicate<String> login) {
+    return login == null ? this : byCaller(access -> login.test(access.login()));
+  }
+
+  /** Adds a condition on the caller. */
+  public AuditFilter byCaller(Predicate<AccessRecord> condition) {
+    Predicate<AccessRecord> both = caller == null ? condition : caller.and(condition);
     return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, login);
+        to, both);
   }
 
   boolean matchesEntry(long sequence, int entryTenant) {
@@ -123,7 +131,7 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
         && access.lastTime() >= since && (until == 0 || access.lastTime() < until)
-        && (login == null || login.test(access.login()));
+        && (caller == null || caller.test(access));
   }
 
   private boolean matchesTarget(IndexedRecord record, TenantNames tenants) {

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.history.AuditLog;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
@@ -204,9 +205,9 @@ public final class IndexReader {
 
   private IndexedRecord.@Nullable Position countSummarized(AuditFilter filter, Summary.Cursor from,
       Consumer<SecretUseSummary> count) {
-    Predicate<String> login = filter.login();
+    Predicate<AccessRecord> caller = filter.caller();
     Consumer<SecretUseSummary> countIfSelected = use -> {
-      if (login != null && !login.test(use.newestRecord().access().login())) {
+      if (caller != null && !caller.test(use.newestRecord().access())) {
         return;
       }
       if (use.overlaps(filter) && (filter.actor().isEmpty() || filter.actor().equals(use.identity()))) {

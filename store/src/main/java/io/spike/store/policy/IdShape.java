@@ -2,6 +2,7 @@ package io.spike.store.policy;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +61,19 @@ public record IdShape(String prefix, List<Segment> segments) {
       pattern.append('/').append(values != null && values.size() > 1 ? "(" + choices + ")" : choices);
     }
     return pattern.append('$').toString();
+  }
+
+  /** The reverse of {@link #toPattern}; empty for a pattern that it cannot have written. */
+  public static Optional<IdShape> ofPattern(String pattern) {
+    String start = "^spiffe://";
+    if (!pattern.startsWith(start) || !pattern.endsWith("$")) {
+      return Optional.empty();
+    }
+    String[] texts = pattern.substring(start.length(), pattern.length() - 1).replace("[^/]+", "*")
+        .replaceAll("[\\\\()]", "").split("/", -1);
+    IdShape shape = new IdShape("spiffe://" + texts[0], Stream.of(texts).skip(1)
+        .map(text -> new Segment(text.equals("*") ? null : Set.copyOf(List.of(text.split("\\|", -1))))).toList());
+    return Optional.of(shape).filter(_ -> shape.toPattern().equals(pattern));
   }
 
   /** Whether the two have an ID in common. */

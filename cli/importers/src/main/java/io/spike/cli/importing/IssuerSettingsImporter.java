@@ -26,7 +26,7 @@ final class IssuerSettingsImporter {
     Optional<Issuer> stored = issuers.find(converted.name());
     return converted.toBuilder().defaultRole(stored.map(Issuer::defaultRole).orElse(""))
         .expireAtWarnAfter(stored.map(Issuer::expireAtWarnAfter).orElse(converted.expireAtWarnAfter()))
-        .build();
+        .ignoreWarnAfter(stored.filter(Issuer::ignoreWarnAfter).isPresent()).build();
   }
 
   /** The same for the method's roles. */
@@ -90,7 +90,7 @@ final class IssuerSettingsImporter {
     if (issuer.effectiveDefaultRole().equals(defaultRoleOf(method)))
       run.provenance().add(Provenance.LOGINS, defaultRoleItem(issuer), defaultRoleOf(method));
     Stream
-        .of(IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.MISSING_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS)
+        .of(IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.MISSING_DEFAULT_ROLE)
         .flatMap(rule -> issuers.findWarning(issuer.name(), rule).stream())
         .forEach(text -> run.report().warn("issuer " + issuer.name(), text));
     for (IssuerRole role : rolesInSource(method)) {
@@ -116,7 +116,7 @@ final class IssuerSettingsImporter {
       report.add(VerifyReport.Result.DIFFERENT, defaultRoleItem(stored),
           "it is a copy here, so its logins continue when the original is changed or deleted");
     // Only Vault's Kubernetes method notices a deleted pod; its JWT method accepts the token for as long as SPIKE does.
-    if (method.issuer() != null && method.issuer().expireAtWarnAfter() && !stored.expireAtWarnAfter())
+    if (method.issuer() != null && method.issuer().expireAtWarnAfter() && stored.ignoreWarnAfter())
       report.add(VerifyReport.Result.WIDER, "pod tokens of issuer " + stored.name(),
           "a deleted pod's default token logs in for up to a year");
     rolesLackingDenial(stored, method).forEach(role -> report.add(VerifyReport.Result.WIDER,

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -43,13 +44,17 @@ final class IssuerRevocations {
   }
 
   List<Revocation> find() {
-    changes(issuer -> Timeline.byKey(issuer.blocks(), LoginBlock::subject)).forEach(this::compareBlock);
+    // A block outlives its issuer, so it is repeated before the deletion.
+    Function<Issuer, Map<String, LoginBlock>> blocks = issuer -> Timeline.byKey(issuer.blocks(), LoginBlock::subject);
+    timeline.changes(blocks.apply(before), entry -> partsAt(entry, blocks), Objects::nonNull)
+        .forEach(this::compareBlock);
     changes(issuer -> Timeline.byKey(issuer.roles(), IssuerRole::name)).forEach(this::compareRole);
     findRegrantedParts();
     compareField("keys", Issuer::keys, Issuer.Builder::keys);
     compareField("audiences", Issuer::audiences, Issuer.Builder::audiences);
     compareField("bound claims", Issuer::boundClaims, Issuer.Builder::boundClaims);
-    compareField("expiry claim", Issuer::expireAtWarnAfter, Issuer.Builder::expireAtWarnAfter);
+    compareField("expiry claim", issuer -> List.of(issuer.expireAtWarnAfter(), issuer.ignoreWarnAfter()),
+        (issuer, flags) -> issuer.expireAtWarnAfter(flags.getFirst()).ignoreWarnAfter(flags.getLast()));
     compareField("acceptance of JWTs without iss", Issuer::allowMissingIss, Issuer.Builder::allowMissingIss);
     changes(issuer -> Map.of("provider or client settings", ISSUERS.fixedFields(issuer)))
         .forEach(change -> addManual(change.entry(), change.key()));

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
 
   private static final Set<String> UNSAFE_ISSUER_WARNINGS = Set.of(IssuerWarning.OPEN_TO_OUTSIDERS,
-      IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.LONG_LIVED_POD_TOKENS, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
+      IssuerWarning.COPIED_DEFAULT_ROLE, IssuerWarning.UNREVIEWED_TOKEN_CREATION);
   /** What the scope check before 0.2.0 read differently from RE2: a count such as {00}, or a range that ends in '['. */
   private static final Pattern MISREAD_SYNTAX = Pattern.compile("\\{(\\d+,)?0\\d|\\[\\^?]?[^]]*-\\[");
 

@@ -16,7 +16,6 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
-import io.spike.nexus.subject.PersonIds;
 import io.spike.nexus.subject.SubjectName;
 import io.spike.store.EventStore;
 import io.spike.store.StoredIdBlocks;
@@ -52,13 +51,22 @@ public final class IdBlocks {
     this.clock = clock;
   }
 
-  /** Accepts a SPIFFE ID or {@code person:NAME}. */
-  public SpiffeId parse(String text) throws Failure {
-    if (text.contains(":") && !text.contains("*")
-        && SubjectName.parse(text, trustRoots.trustDomain(), _ -> false) instanceof SubjectName.Id(SpiffeId id)) {
-      return id;
+  /** The ID under which a request is audited, by its text alone; empty unless that is an ID or a certificate's holder. */
+  public Optional<SpiffeId> findId(String text) {
+    try {
+      return switch (SubjectName.parse(text, trustRoots.trustDomain(), _ -> false)) {
+        case SubjectName.Id(SpiffeId id) -> Optional.of(id);
+        case SubjectName.Holder holder -> Optional.of(holder.id());
+        default -> Optional.empty();
+      };
+    } catch (Failure _) {
+      return Optional.empty();
     }
-    throw Failure.badRequest("name one exact SPIFFE ID, or a person as person:NAME");
+  }
+
+  /** See {@link #canBlock(Principal)}. */
+  public boolean canBlock(SpiffeId id) {
+    return canBlock(Principal.of(trustRoots, id));
   }
 
   /** False for the roles that lead to the root key. Keepers, Raft peers and sealed nodes accept them, and read no blocks. */
@@ -66,9 +74,21 @@ public final class IdBlocks {
     return Credential.TOKEN_ROLES.containsAll(holder.roles());
   }
 
-  /** Returns false if the ID was blocked already. */
-  public Result<Boolean> block(Call call, SpiffeId id) throws Exception {
-    if (!canBlock(Principal.of(trustRoots, id))) {
+  /** Blocks none if one cannot be blocked. Returns false if all were blocked already. */
+  public Result<Boolean> block(Call call, List<SpiffeId> ids) throws Exception {
+    for (SpiffeId id : ids) {
+      requireBlockable(call, id);
+    }
+    Result<Boolean> result = new Result<>(false, store.state().position());
+    for (SpiffeId id : ids) {
+      boolean hasChanged = result.value();
+      result = setBlocked(call, id.toString(), true).map(isChanged -> isChanged || hasChanged);
+    }
+    return result;
+  }
+
+  private void requireBlockable(Call call, SpiffeId id) throws Exception {
+    if (!canBlock(id)) {
       throw Failure.badRequest("a Nexus, Keeper, bootstrap, recover or restore identity cannot be blocked, because"
           + " Keepers and sealed nodes cannot read blocks; replace the CA with '" + REPLACE_CA_COMMAND
           + "', or delete the identity's entry in SPIRE");
@@ -81,12 +101,20 @@ public final class IdBlocks {
       throw Failure.badRequest("you cannot block your own SPIFFE ID; use a superuser's certificate with another name,"
           + " or replace the CA with '" + REPLACE_CA_COMMAND + "'");
     }
-    return setBlocked(call, id.toString(), true);
   }
 
-  /** Returns false if the ID was unblocked already. */
-  public Result<Boolean> unblock(Call call, SpiffeId id) throws Exception {
-    return setBlocked(call, id.toString(), false);
+  /** Returns those that have ever been blocked, of which there must be one. */
+  public Result<List<SpiffeId>> unblock(Call call, List<SpiffeId> ids) throws Exception {
+    reader.catchUp(call.deadline());
+    List<SpiffeId> known = ids.stream().filter(id -> store.idBlocks().latestChange(id.toString()).isPresent()).toList();
+    if (known.isEmpty()) {
+      throw Failure.notFound("this SPIFFE ID was never blocked; 'spike auth blocked-ids' lists the blocked ones");
+    }
+    Result<Boolean> result = new Result<>(false, store.state().position());
+    for (SpiffeId id : known) {
+      result = setBlocked(call, id.toString(), false);
+    }
+    return result.map(_ -> known);
   }
 
   /** The entry is a side effect, so that the request keeps an access record with its own operation name. */
@@ -95,9 +123,6 @@ public final class IdBlocks {
     return updater.update(Cause.sideEffect(call), () -> {
       StoredRecord<IdBlockChange> head = store.metadata().read(SYSTEM, RecordKind.ID_BLOCKS, "");
       Optional<IdBlockChange> last = store.idBlocks().latestChange(id);
-      if (last.isEmpty() && !isBlocked) {
-        throw Failure.notFound("this SPIFFE ID was never blocked; 'spike auth blocked-ids' lists the blocked ones");
-      }
       if (last.filter(change -> change.isBlocked() == isBlocked).isPresent()) {
         return Plan.unchanged(false);
       }
@@ -114,17 +139,16 @@ public final class IdBlocks {
     Principal holder = Principal.of(trustRoots, id);
     boolean isOperator = holder.has(Role.SUPERUSER) || holder.has(Role.AUDITOR);
     List<String> limits = new ArrayList<>();
-    if (PersonIds.subjectOf(id.toString(), trustRoots.trustDomain()).isPresent()) {
-      limits.add("a certificate for a role has another ID; if this person has one, such as "
-          + trustRoots.ids(Role.SUPERUSER).getFirst() + id.path().substring(id.path().lastIndexOf('/'))
-          + ", block that too");
+    if (!canBlock(holder)) {
+      limits.add(id + " has been used, and cannot be blocked; unless that certificate has expired, replace the CA with '"
+          + REPLACE_CA_COMMAND + "'");
     }
     if (isOperator) {
       limits.add("a sealed node cannot read blocks, so it still shows this ID the cluster's status and the log's"
           + " unencrypted fields, but no secret, path or caller; to end that too, or if its holder had the CA's key"
           + " or a recover certificate, replace the CA with '" + REPLACE_CA_COMMAND + "'");
     }
-    if (!id.trustDomain().equals(trustRoots.trustDomain())) {
+    if (holder.roles().isEmpty() && !id.trustDomain().equals(trustRoots.trustDomain())) {
       limits.add("this ID is not in the cluster's trust domain, " + trustRoots.trustDomain() + "; check its spelling");
     }
     return limits;

@@ -128,7 +128,10 @@ public final class AccountDirectory {
   private List<Mutation> newLinks(TrustedIssuer issuer, TrustedIssuer.Identity login) {
     SortedSet<String> added = knownSubjects(issuer, login);
     if (added.isEmpty()) {
-      return List.of();
+      return CiService.projectOf(login.subject()).filter(_ -> !login.projectId().isEmpty()).stream()
+          .map(project -> accountsOf(issuer.definition(), project))
+          .filter(links -> !links.names.contains(login.projectId()))
+          .map(links -> links.adding(List.of(login.projectId()))).toList();
     }
     Links recorded = subjectsOf(issuer.definition(), login.account());
     recorded.names.forEach(added::remove);
@@ -145,6 +148,16 @@ public final class AccountDirectory {
         ? Map.of()
         : accountsOf(issuer, subject).names.stream().distinct()
             .collect(Collectors.toMap(account -> account, account -> subjectsOf(issuer, account).names));
+  }
+
+  /** The numbers of the CI projects that have logged in under this path, if the issuer builds IDs from those. */
+  List<String> projectIds(Issuer issuer, String path) {
+    return accountsOf(issuer, path).names;
+  }
+
+  /** The subjects that {@code to} has, or would have, for whoever is {@code subject} at {@code from}. */
+  List<String> translate(Issuer from, String subject, Issuer to) {
+    return new ProviderAccounts(store).translate(from, subject, to);
   }
 
   /** The other subjects of the accounts that have used this one. */

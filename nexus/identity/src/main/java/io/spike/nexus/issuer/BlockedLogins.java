@@ -7,6 +7,7 @@ import io.spike.api.LoginBlock;
 import io.spike.nexus.call.Failure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,13 +35,23 @@ final class BlockedLogins {
   }
 
   boolean isBlocked(String subject) {
-    LoginBlock block = bySubject.get(subject);
-    return block != null && block.unblockedAt() == null;
+    return covering(subject).anyMatch(block -> block.unblockedAt() == null);
+  }
+
+  /** Empty unless a block of exactly this subject was lifted. */
+  Optional<Instant> unblockedAt(String subject) {
+    return Optional.ofNullable(bySubject.get(subject)).map(LoginBlock::unblockedAt);
+  }
+
+  /** The block of a project covers all its jobs. */
+  private Stream<LoginBlock> covering(String subject) {
+    return bySubject.isEmpty()
+        ? Stream.empty()
+        : CiService.namesOf(subject).stream().flatMap(name -> Stream.ofNullable(bySubject.get(name)));
   }
 
   boolean isRevoked(String subject, Instant issuedAt) {
-    LoginBlock block = bySubject.get(subject);
-    return block != null && (block.unblockedAt() == null || !issuedAt.isAfter(block.unblockedAt()));
+    return covering(subject).anyMatch(block -> block.unblockedAt() == null || !issuedAt.isAfter(block.unblockedAt()));
   }
 
   /** Adds the stored blocks to a draft, so that applying an older file lets nobody back in. */
@@ -66,7 +77,7 @@ final class BlockedLogins {
     if (all.size() > ALWAYS_ALLOWED
         && all.stream().mapToInt(block -> BYTES_PER_BLOCK + block.subject().getBytes(UTF_8).length).sum() > MAX_BYTES) {
       throw Failure.badRequest("an issuer is limited to " + MAX_BYTES
-          + " bytes of blocks; delete it, and create it again with those that are still needed");
+          + " bytes of blocks; lift those that are no longer needed, and then delete it and create it again");
     }
     if (!all.stream().allMatch(block -> IssuerNames.isValidClaimedName(block.subject()))) {
       throw Failure.badRequest("a blocked subject must be " + IssuerNames.CLAIMED_NAME_RULE);

@@ -17,7 +17,8 @@ final class ExtendedSettings {
       return sent;
     }
     return sent.toBuilder().defaultRole(sent.defaultRole().isEmpty() ? old.defaultRole() : sent.defaultRole())
-        .expireAtWarnAfter(sent.expireAtWarnAfter() || old.expireAtWarnAfter())
+        .expireAtWarnAfter(sent.expireAtWarnAfter() || (old.expireAtWarnAfter() && !sent.ignoreWarnAfter()))
+        .ignoreWarnAfter(sent.ignoreWarnAfter() || (old.ignoreWarnAfter() && !sent.expireAtWarnAfter()))
         .allowMissingIss(sent.allowMissingIss() || old.allowMissingIss())
         .roles(
             sent.roles().stream().map(role -> role.tokenCreation().isEmpty() ? keepStored(role, old) : role).toList())

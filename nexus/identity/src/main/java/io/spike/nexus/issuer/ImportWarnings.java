@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 record ImportWarnings(Issuer issuer) {
   private static final Pattern IMPORTED_ID = Pattern
       .compile("spiffe://[^/]+(/tenant/[^/]+)?/vault/[^/]+/(?<role>[^/{]+)/\\{.*");
-  private static final String KUBERNETES_CLAIMS = "/kubernetes.io/";
   private static final Map<String, Function<IssuerRole, Object>> ROLE_FIELDS = Map.of(
       "spiffeId", IssuerRole::spiffeId,
       "boundClaims", IssuerRole::boundClaims,
@@ -30,7 +29,7 @@ record ImportWarnings(Issuer issuer) {
       "tokenCreation", IssuerRole::canCreateTokens);
 
   List<IssuerWarning> find() {
-    return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens(), findUnreviewedTokenCreation())
+    return Stream.of(findCopiedDefaultRole(), findUnreviewedTokenCreation())
         .flatMap(Optional::stream).toList();
   }
 
@@ -89,24 +88,6 @@ record ImportWarnings(Issuer issuer) {
         + "run "
         + (issuer.defaultRole().isEmpty() ? command("issuer update", "", " --default-role " + original) + " and " : "")
         + delete;
-  }
-
-  /** Kubernetes extends only the tokens for the API server's own audience, which an import accepts by default. */
-  private Optional<IssuerWarning> findLongLivedPodTokens() {
-    boolean hasApiServerAudience = issuer.audiences().stream()
-        .anyMatch(audience -> audience.equals(issuer.issuer()) || audience.contains("kubernetes.default"));
-    return issuer.roles().stream()
-        .filter(role -> !issuer.expireAtWarnAfter() && isForPods(role) && (hasApiServerAudience || isImported(role)))
-        .findFirst()
-        .map(_ -> new IssuerWarning(issuer.name(), IssuerWarning.LONG_LIVED_POD_TOKENS,
-            "a deleted pod's default token can log in for up to a year; check that clients read their token file at each"
-                + " login, and run " + command("issuer update", "", " --expiry-claim warnafter")));
-  }
-
-  private boolean isForPods(IssuerRole role) {
-    return role.spiffeId().contains(KUBERNETES_CLAIMS) || Stream.of(issuer.boundClaims(), role.boundClaims())
-        .flatMap(claims -> claims.entrySet().stream()).anyMatch(claim -> claim.getKey().startsWith(KUBERNETES_CLAIMS)
-            || claim.getValue().stream().anyMatch(value -> value.startsWith("system:serviceaccount:")));
   }
 
   private Optional<IssuerWarning> findUnreviewedTokenCreation() {

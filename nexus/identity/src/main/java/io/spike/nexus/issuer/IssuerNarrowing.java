@@ -52,7 +52,7 @@ final class IssuerNarrowing {
   /** The settings that have no narrower value, so that any change of them may widen access. */
   static Issuer fixedFields(Issuer issuer) {
     return issuer.toBuilder().audiences(List.of()).keys("").boundClaims(Map.of()).roles(List.of()).version(0)
-        .blocks(List.of()).expireAtWarnAfter(false).allowMissingIss(false).build();
+        .blocks(List.of()).expireAtWarnAfter(false).ignoreWarnAfter(false).allowMissingIss(false).build();
   }
 
   private void compareSettings(Issuer old, Issuer next) {
@@ -62,7 +62,8 @@ final class IssuerNarrowing {
             && next.audiences().contains(old.clientId()),
         "client ID " + old.clientId() + " (it remains an audience, and then accepts other clients' JWTs)");
     addRemovalIf(!old.clientSecret().isEmpty() && next.clientSecret().isEmpty(), "client secret");
-    addRemovalIf(old.expireAtWarnAfter() && !next.expireAtWarnAfter(), "expiry at warnafter");
+    addRemovalIf((old.expireAtWarnAfter() && !next.expireAtWarnAfter())
+        || (!old.ignoreWarnAfter() && next.ignoreWarnAfter()), "expiry at warnafter");
     addRemovalIf(!old.allowMissingIss() && next.allowMissingIss(), "required claim iss");
     addRemovalIf(!old.blockedSubjects().stream().allMatch(new BlockedLogins(next.blocks())::isBlocked), "a block");
     addWideningIf(!old.defaultRole().equals(next.defaultRole()), "default role " + next.effectiveDefaultRole());

@@ -9,7 +9,6 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
-import io.spike.store.IssuerAccess;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogState;
@@ -96,6 +95,13 @@ public final class IssuerRegistry {
         .sorted(Comparator.comparing(issuer -> issuer.definition().name())).toList();
   }
 
+  /** The names of the tenants that have issuers and are not erased, sorted. */
+  List<String> tenantsWithIssuers() {
+    return store.state().tenants().values().stream().filter(tenant -> tenant.state() != Tenant.State.ERASED)
+        .map(Tenant::number).filter(tenant -> !store.issuers().definitionSequences(tenant).isEmpty())
+        .flatMap(tenant -> store.tenants().name(tenant).stream()).sorted().toList();
+  }
+
   /** The number of a tenant whose keys this node has. */
   Optional<Integer> readableTenant(String name) {
     return store.tenants().number(name).filter(store.keys()::isTenantLoaded);
@@ -139,7 +145,8 @@ public final class IssuerRegistry {
     Inheriting cached = inheritingByLogEntry.get(sequence);
     if (cached == null || cached.revision != revision) {
       cached = new Inheriting(revision,
-          new TrustedIssuer(stored, InheritedBlocks.load(store, this, tenant, stored.definition(), revision)));
+          new TrustedIssuer(stored, InheritedBlocks.load(store, this, tenant, stored.definition(), revision),
+              state.requireCluster().featureLevel()));
       inheritingByLogEntry.put(sequence, cached);
     }
     return cached.issuer;
@@ -148,8 +155,10 @@ public final class IssuerRegistry {
   /** The issuer as the entry at {@code sequence} wrote it, with only its own blocks. */
   TrustedIssuer loadFromEntry(long sequence) {
     return issuersByLogEntry.computeIfAbsent(sequence, _ -> {
-      Issuer stored = decode(IssuerAccess.of(store).definition(sequence));
-      return new TrustedIssuer(stored.with(stored.roles(), sequence), keySource(stored), trustRoots);
+      StoredIssuer stored = StoredIssuer.read(store, sequence);
+      Issuer issuer = stored.definition();
+      return new TrustedIssuer(issuer.with(issuer.roles(), sequence), keySource(issuer), trustRoots,
+          stored.predecessors());
     });
   }
 

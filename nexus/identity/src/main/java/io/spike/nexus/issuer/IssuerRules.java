@@ -67,6 +67,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
         "an audience is required, so that JWTs meant for other services are rejected");
     require(issuer.subjectClaim().isEmpty() || SELECTOR.matcher(issuer.subjectClaim()).matches(),
         "subjectClaim must be a claim's name or a JSON pointer");
+    require(!issuer.expireAtWarnAfter() || !issuer.ignoreWarnAfter(),
+        "set either expireAtWarnAfter or ignoreWarnAfter");
     validateKeys(issuer);
     validateClaims("", issuer.boundClaims());
     validateClient(issuer);

@@ -34,6 +34,7 @@ public final class IssuerSummary {
         + labeled(", CA ", fingerprint(issuer.caBundle()))
         + labeled(", client ", issuer.clientId()) + labeled(", subject from ", issuer.subjectClaim())
         + labeled(", default role ", issuer.defaultRole()) + (issuer.expireAtWarnAfter() ? ", expiry at warnafter" : "")
+        + (issuer.ignoreWarnAfter() ? ", ignoring warnafter" : "")
         + (issuer.allowMissingIss() ? ", also without iss" : "")
         + issuer.roles().stream().map(IssuerSummary::describe).collect(Collectors.joining())
         + labeled("; blocked: ", String.join(", ", issuer.blockedSubjects()));

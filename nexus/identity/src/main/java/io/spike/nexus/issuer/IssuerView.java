@@ -4,6 +4,7 @@ import io.spike.api.Issuer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,47 @@ public final class IssuerView {
   /** The values of {@code sub} that have logged in with a subject, each with all its subjects in the order of their first use. */
   public Map<String, List<String>> accountsUsing(String subject) {
     return accounts.accountsUsing(definition(), subject);
+  }
+
+  /** The other subjects of the accounts that have used this one. */
+  public List<String> otherSubjects(String subject) {
+    return accounts.otherSubjects(definition(), subject);
+  }
+
+  /** Whether people log in through it, under whichever claim. */
+  public boolean isForPeople() {
+    return ProviderAccounts.isForPeople(definition());
+  }
+
+  public Optional<CiService> ciService() {
+    return issuer.ciService();
+  }
+
+  /** The numbers of the CI projects that have logged in under this path, if a role builds IDs from those. */
+  public List<String> projectIds(String path) {
+    return accounts.projectIds(definition(), path);
+  }
+
+  /** Whether another issuer may accept the same provider's JWTs. Two Kubernetes clusters often have the same {@code iss}. */
+  public boolean sharesProviderWith(IssuerView other) {
+    Issuer one = definition();
+    Issuer two = other.definition();
+    if (toString().equals(other.toString()) || one.isAppRole() || two.isAppRole()
+        || !one.issuer().equals(two.issuer())) {
+      return false;
+    }
+    return !Collections.disjoint(KeySourceIds.of(one), KeySourceIds.of(two))
+        || ((isForPeople() || ciService().isPresent()) && (one.keys().isEmpty() || two.keys().isEmpty()));
+  }
+
+  /** Whether a block here also holds at another issuer. */
+  public boolean passesBlocksTo(IssuerView other) {
+    return ProviderAccounts.reaches(definition(), other.definition());
+  }
+
+  /** The subjects that another issuer of the provider has, or would have, for this one; empty if they are unknown. */
+  public List<String> subjectsAt(IssuerView other, String subject) {
+    return accounts.translate(definition(), subject, other.definition());
   }
 
   public boolean isBlocked(String subject) {

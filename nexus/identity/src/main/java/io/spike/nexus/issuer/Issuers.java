@@ -9,6 +9,7 @@ import io.spike.api.IssuerChange;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
 import io.spike.api.LoginBlock;
+import io.spike.api.Reason;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
@@ -26,6 +27,7 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerHead;
@@ -64,11 +66,19 @@ public final class Issuers {
   private final AccountDirectory accounts;
   private final ProviderBlocks providerBlocks;
   private final LiftedBlocks liftedBlocks;
+  private final IssuerSuccession succession;
   private final IssuerRules rules;
+  private final Guard guard;
   private final InstantSource clock;
 
+  /** Checks a write that may widen access against what this package does not know. */
+  @FunctionalInterface
+  public interface Guard {
+    void requireAllowed(Call call, @Nullable Issuer old, Issuer next) throws Failure;
+  }
+
   public Issuers(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, IssuerRegistry registry,
-      IssuerRules rules, InstantSource clock) {
+      IssuerRules rules, Guard guard, InstantSource clock) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -78,7 +88,9 @@ public final class Issuers {
     this.accounts = new AccountDirectory(store, writer, registry);
     this.providerBlocks = new ProviderBlocks(store, registry);
     this.liftedBlocks = new LiftedBlocks(store, registry);
+    this.succession = new IssuerSuccession(store, registry);
     this.rules = rules;
+    this.guard = guard;
     this.clock = clock;
   }
 
@@ -111,7 +123,16 @@ public final class Issuers {
     Issuer draft = inTenant(isComplete ? decoded : ExtendedSettings.keepStored(decoded, old),
         tenantOf(call, sent.tenant()));
     rules.validate(draft);
+    if (draft.ignoreWarnAfter()) {
+      requireLevel(FeatureLevel.DEFAULT_WARN_AFTER, "ignoring the claim warnafter needs");
+    }
     return draft;
+  }
+
+  private void requireLevel(int level, String subject) throws Failure {
+    if (store.state().requireCluster().featureLevel() < level) {
+      throw Failure.notReady(Reason.UPGRADE_PENDING, subject + " feature level " + level + "; finish the upgrade first");
+    }
   }
 
   /** Gives the valid definition to store, for the current one. */
@@ -140,6 +161,7 @@ public final class Issuers {
         throw Failure.conflict(version);
       }
       requireAllowed(call, tenant, old, requested);
+      requireNobodyLetIn(call, old, requested);
       requireFetchableKeys(old, requested);
       return planWrite(requested, call, tenant, head, old, next.with(requested));
     });
@@ -156,6 +178,9 @@ public final class Issuers {
   /** Adds to a draft what the server keeps or supplies. */
   private Issuer complete(Call call, Issuer draft, @Nullable Issuer old) throws Exception {
     Issuer kept = BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old);
+    if (old == null) {
+      kept = BlockedLogins.with(kept, succession.blocksFor(draft));
+    }
     BlockedLogins stored = new BlockedLogins(old == null ? List.of() : old.blocks());
     return withRoleIds(BlockedLogins.with(kept,
         draft.blockedSubjects().stream().filter(subject -> !stored.isBlocked(subject))
@@ -220,7 +245,10 @@ public final class Issuers {
       boolean isBlocked, boolean mayWrite) throws Exception {
     IssuerHead head = store.issuers().head(tenant, login.issuer());
     if (!head.exists()) {
-      throw issuerNotFound();
+      throw isBlocked || head.lastSequence() == 0
+          ? issuerNotFound()
+          : Failure.notFound("this issuer is deleted, but its blocks stay; unblock the login at another issuer of its"
+              + " provider and tenant, or create it again first");
     }
     TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
     Optional<String> elsewhere = isBlocked
@@ -234,6 +262,14 @@ public final class Issuers {
     if (isBlocked && !current.canHaveSubject(login.subject())) {
       throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
           + " ID, run 'spike auth secret-id revoke'");
+    }
+    if (isBlocked && current.isProject(login.subject())) {
+      requireLevel(FeatureLevel.LASTING_BLOCKS, "blocking a project, rather than its SPIFFE ID, needs");
+    }
+    Optional<String> wider = CiService.namesOf(login.subject()).stream().skip(1).filter(current.ownBlocks()::isBlocked)
+        .reduce((_, last) -> last);
+    if (!isBlocked && wider.isPresent()) {
+      throw Failure.badRequest("the block of " + wider.get() + " covers this job; unblock that instead");
     }
     Issuer old = current.definition();
     List<String> others = accounts.otherSubjects(old, login.subject());
@@ -253,7 +289,7 @@ public final class Issuers {
   }
 
   /** The issuer that {@link #put} would return, with the old version, and the changes to review. */
-  public record DryRun(Issuer issuer, List<IssuerChange> changes, List<IssuerWarning> warnings) {}
+  public record DryRun(Issuer issuer, List<IssuerChange> changes) {}
 
   /** Fetches nothing, because an auditor may call it. */
   public Result<DryRun> dryRunPut(Call call, Issuer sent, OptionalLong cas, boolean isComplete) throws Exception {
@@ -272,14 +308,14 @@ public final class Issuers {
           throw Failure.conflict(version);
         }
         requireAllowed(call, tenant, old, requested);
+        requireNobodyLetIn(call, old, requested);
         if (!IssuerNarrowing.onlyRevokes(old, requested)) {
           requireOpenToCaller(call, store.state(), tenant);
         }
       }
       return new DryRun(ClientSecrets.redact(requested),
           Stream.concat(IssuerNarrowing.changes(old, requested).stream(),
-              liftedBlocks.changes(requested, GroupDirectory.LATEST).stream()).toList(),
-          liftedBlocks.warnings(requested, GroupDirectory.LATEST));
+              liftedBlocks.changes(old, requested).stream()).toList());
     });
   }
 
@@ -300,12 +336,6 @@ public final class Issuers {
         accounts.warningAbout(issuer, issuer.blockedSubjects()).stream()
             .map(text -> new IssuerWarning(issuer.name(), IssuerWarning.BLOCK_WITHOUT_ACCOUNT, text)).toList())
         .flatMap(List::stream).toList();
-  }
-
-  /** The warnings about what a {@link #put} has changed. */
-  public List<IssuerWarning> warningsAboutWrite(Result<Issuer> written) {
-    long version = written.value().version();
-    return version == written.position().sequence() ? liftedBlocks.warnings(written.value(), version - 1) : List.of();
   }
 
   /** The issuers whose blocks the upgrade will extend to this one. The caller authorizes the read. */
@@ -333,6 +363,14 @@ public final class Issuers {
     }
   }
 
+  /** Neither past a block, nor to someone else's grant. */
+  private void requireNobodyLetIn(Call call, @Nullable Issuer old, Issuer requested) throws Failure {
+    if (!IssuerNarrowing.onlyRevokes(old, requested)) {
+      liftedBlocks.requireInheritanceKept(requested);
+      guard.requireAllowed(call, old, requested);
+    }
+  }
+
   private static void requireOpenToCaller(Call call, LogState view, int tenant) throws Failure {
     if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
       throw Failure.badRequest(OperatorLockout.ISSUER_WRITE_DENIED).because(ErrorCause.ISSUER_OF_CLOSED_TENANT);
@@ -353,7 +391,9 @@ public final class Issuers {
   private <R> Plan<R> planWrite(R result, Call call, int tenant, IssuerHead head, @Nullable Issuer old,
       StoredIssuer requested) {
     boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested.definition());
-    Mutation mutation = store.issuers().replace(requested.definition().name(), head, requested.encode());
+    Mutation mutation = store.issuers().replace(requested.definition().name(), head,
+        new StoredIssuer(requested.definition(), requested.vaultRoles(),
+            succession.predecessorsOf(head, requested.definition())).encode());
     return new Plan<>(result, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (!onlyRevokes) {
@@ -446,7 +486,7 @@ public final class Issuers {
     }
   }
 
-  /** So that replacing an issuer lets nobody back in. Other tenants get no copy, because they would learn the addresses. */
+  /** So that the blocks stay listed, and can be lifted. Other tenants get no copy, because they would learn the addresses. */
   private void copyInheritedBlocks(Call call, int tenant, Issuer source) throws Exception {
     for (InheritedBlocks inherited : providerBlocks.inheritedIn(source.tenant(), source).toList()) {
       updater.update(Cause.sideEffect(call), () -> {

@@ -104,13 +104,10 @@ final class JwtVerifier {
     if (claims.getNotBeforeTime() != null && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW))) {
       throw new InvalidJwtException("the JWT is not valid yet");
     }
-    if (issuer.expireAtWarnAfter()) {
-      requireBeforeWarnAfter(new JwtClaims(claims.getClaims()), now);
-    }
   }
 
   /** The claim holds the expiry that the kubelet requested, before which it replaces the token file. */
-  private static void requireBeforeWarnAfter(JwtClaims claims, Instant now) throws InvalidJwtException {
+  static void requireBeforeWarnAfter(JwtClaims claims, Instant now) throws InvalidJwtException {
     Object warnAfter = claims.select(WARN_AFTER);
     if (warnAfter == null) {
       return;

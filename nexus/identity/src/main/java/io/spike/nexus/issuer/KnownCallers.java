@@ -72,6 +72,20 @@ public final class KnownCallers {
     return new IssuerView(new TrustedIssuer(draft, List::of, trustRoots), this, roles, accounts, GroupDirectory.LATEST);
   }
 
+  /** The names of the tenants that have issuers and are not erased, sorted. */
+  public List<String> tenantsWithIssuers() {
+    return issuers.tenantsWithIssuers();
+  }
+
+  /** Whether this node has the keys to read a tenant's issuers. */
+  public boolean canRead(String tenant) {
+    return issuers.readableTenant(tenant).isPresent();
+  }
+
+  public Roles trustRoots() {
+    return trustRoots;
+  }
+
   public String trustDomain() {
     return trustRoots.trustDomain();
   }

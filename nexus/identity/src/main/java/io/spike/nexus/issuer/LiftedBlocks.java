@@ -2,14 +2,17 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerChange;
-import io.spike.api.IssuerWarning;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the inherited blocks that end when an issuer's provider, keys or client change. Authorizes nothing. Thread-safe. */
+/** Finds the inherited blocks that would end when an issuer's provider, keys or client change. Authorizes nothing. Thread-safe. */
 public final class LiftedBlocks {
   private final EventStore store;
   private final IssuerRegistry registry;
@@ -19,29 +22,39 @@ public final class LiftedBlocks {
     this.registry = registry;
   }
 
-  /** What {@code next} lifts if it replaces the definition as of the entry at {@code upTo}. Names no person. */
-  List<IssuerChange> changes(Issuer next, long upTo) {
-    TrustedIssuer old = registry.findReadable(next.tenant(), next.name(), upTo).orElse(null);
-    if (old == null || hasSameReach(old.definition(), next)) {
-      return List.of();
+  /**
+   * Throws if {@code next} keeps its provider but would no longer inherit a block. It cannot keep them by its earlier keys,
+   * because with a key of its own, a tenant could then test who is blocked.
+   */
+  void requireInheritanceKept(Issuer next) throws Failure {
+    TrustedIssuer old = registry.findReadable(next.tenant(), next.name(), GroupDirectory.LATEST).orElse(null);
+    if (old == null || hasSameReach(old.definition(), next) || !old.definition().issuer().equals(next.issuer())) {
+      return;
     }
-    Stream<InheritedBlocks> asTarget = old.inheritedBlocks().stream()
-        .filter(each -> !ProviderAccounts.reaches(each.source().definition(), next));
-    Stream<InheritedBlocks> asSource = new ProviderBlocks(store, registry).tenantsInReach(next)
-        .flatMap(tenant -> registry.listReadable(tenant, upTo).stream())
-        .flatMap(issuer -> issuer.inheritedBlocks().stream())
-        .filter(each -> each.isFrom(old.definition()) && !ProviderAccounts.reaches(next, each.target()));
-    return Stream.concat(asTarget, asSource).filter(InheritedBlocks::blocksAnyone)
-        .map(each -> "the blocks of " + nameOf(each.source().definition()) + " at " + nameOf(each.target())).sorted()
-        .map(text -> new IssuerChange(text, true, true)).toList();
+    int tenant = registry.readableTenant(next.tenant()).orElseThrow();
+    Set<String> kept = Stream.concat(next.blockedSubjects().stream(),
+        InheritedBlocks.load(store, registry, tenant, next, GroupDirectory.LATEST).stream()
+            .flatMap(InheritedBlocks::blockedSubjects))
+        .collect(Collectors.toSet());
+    for (InheritedBlocks inherited : old.inheritedBlocks()) {
+      if (!inherited.blockedSubjects().allMatch(kept::contains)) {
+        throw Failure.badRequest("with these keys, the blocks of issuer " + nameOf(inherited.source().definition())
+            + " would no longer hold here; add the keys to that issuer first, or fetch them with --discovery-url");
+      }
+    }
   }
 
-  List<IssuerWarning> warnings(Issuer next, long upTo) {
-    return changes(next, upTo).stream()
-        .map(change -> new IssuerWarning(next.name(), IssuerWarning.BLOCKS_LIFTED, "this change lifts " + change.text()
-            + ", so blocked people can log in and use their earlier tokens there; give both issuers the same provider"
-            + " and keys, or block those people there too"))
-        .toList();
+  /** The blocks that {@code next} would stop passing on, below the level at which they last. Names no person. */
+  List<IssuerChange> changes(@Nullable Issuer old, Issuer next) {
+    if (old == null || hasSameReach(old, next)
+        || store.state().requireCluster().featureLevel() >= FeatureLevel.LASTING_BLOCKS) {
+      return List.of();
+    }
+    ProviderBlocks blocks = new ProviderBlocks(store, registry);
+    return blocks.tenantsInReach(next).flatMap(tenant -> blocks.inheritedIn(tenant, old))
+        .filter(each -> !ProviderAccounts.reaches(next, each.target()) && each.blocksAnyone())
+        .map(each -> "the blocks of " + nameOf(old) + " at " + nameOf(each.target())).sorted()
+        .map(text -> new IssuerChange(text, true, true)).toList();
   }
 
   /**
@@ -60,7 +73,7 @@ public final class LiftedBlocks {
             && (current == null || !ProviderAccounts.reaches(current, target)))
         .flatMap(target -> new ProviderAccounts(store).translate(earlier, subject, target).stream()
             .map(name -> new IssuerScopedName(target.tenant(), target.name(), name)))
-        .toList();
+        .filter(login -> !new ProviderBlocks(store, registry).isBlocked(login, false)).toList();
   }
 
   /** Saves the search after the usual changes, which are to roles and blocks. */

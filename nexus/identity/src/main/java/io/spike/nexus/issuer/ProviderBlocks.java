@@ -30,17 +30,7 @@ public final class ProviderBlocks {
   /** The logins at other issuers whose block would cover this one. */
   public List<IssuerScopedName> coveringLogins(IssuerScopedName login) {
     return issuerOf(login).flatMap(issuer -> issuer.inheritedBlocks().stream())
-        .flatMap(each -> each.coveringLogins(login.name())).toList();
-  }
-
-  /**
-   * The subjects at {@code other} of the account that has used an address at {@code issuer}. A tenant's records say
-   * nothing about issuers outside it, because it could have someone else blocked there.
-   */
-  public List<String> subjectsOfAccount(Issuer issuer, String address, Issuer other) {
-    return !ProviderAccounts.reaches(issuer, other)
-        ? List.of()
-        : accounts.accountOf(issuer, address).stream().flatMap(account -> accounts.subjectsOf(other, account)).toList();
+        .flatMap(each -> each.coveringLogins(login.name())).filter(other -> !other.equals(login)).toList();
   }
 
   /** What else keeps a login out, for the caller who unblocks it. */
@@ -80,18 +70,14 @@ public final class ProviderBlocks {
   /** The blocks that {@code target} inherits from {@code source} and does not have itself, under its own subjects. */
   List<LoginBlock> blocksToCopy(Issuer source, TrustedIssuer target) {
     return target.inheritedBlocks().stream().filter(each -> each.isFrom(source))
-        .flatMap(each -> source.blockedSubjects().stream().filter(subject -> !each.exempt().isBlocked(subject)))
+        .flatMap(InheritedBlocks::blockedSubjects)
         .flatMap(subject -> accounts.translate(source, subject, target.definition()).stream())
         .filter(subject -> target.isBlocked(subject) && !target.ownBlocks().isBlocked(subject))
         .map(subject -> new LoginBlock(subject, null)).toList();
   }
 
   Stream<String> tenantsInReach(Issuer source) {
-    return source.tenant().isEmpty()
-        ? store.state().tenants().keySet().stream()
-            .filter(tenant -> !store.issuers().definitionSequences(tenant).isEmpty())
-            .flatMap(tenant -> store.tenants().name(tenant).stream())
-        : Stream.of(source.tenant());
+    return source.tenant().isEmpty() ? registry.tenantsWithIssuers().stream() : Stream.of(source.tenant());
   }
 
   Stream<InheritedBlocks> inheritedIn(String tenant, Issuer source) {

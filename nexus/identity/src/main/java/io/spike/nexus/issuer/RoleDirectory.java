@@ -124,7 +124,7 @@ public final class RoleDirectory {
         return Plan.unchanged(false);
       }
       TrustedIssuer.Identity owner = new TrustedIssuer.Identity(login.id(), login.role(), subject.get(),
-          login.account(),
+          login.account(), login.projectId(),
           login.groups(), login.roles());
       RoleStatusUpdate update = prepare(issuer, owner, accounts.earlierSubjects(issuer, owner));
       update.applyLosses();

@@ -114,6 +114,12 @@ public final class RoleView {
     return !binding.role().boundClaims().keySet().stream().map(JwtClaims::claimName).allMatch(claims::contains);
   }
 
+  /** The claims that all its JWTs have, because they are bound to one value. */
+  public Map<String, String> fixedClaims() {
+    return boundClaims().filter(bound -> bound.getValue().size() == 1 && !bound.getValue().getFirst().contains("*"))
+        .collect(Collectors.toMap(Map.Entry::getKey, bound -> bound.getValue().getFirst(), (first, _) -> first));
+  }
+
   public boolean hasGroups() {
     return !binding.role().groupsClaim().isEmpty();
   }

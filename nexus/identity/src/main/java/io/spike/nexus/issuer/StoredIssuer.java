@@ -9,6 +9,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.store.EventStore;
 import io.spike.store.IssuerAccess;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -20,8 +21,11 @@ import java.util.stream.Stream;
  * unknown field.
  *
  * @param vaultRoles by role name; reduced to what agrees with the definition and does not follow from it
+ * @param predecessors the earlier entries under this name whose blocks stay in force, oldest first: a deletion, or the last
+ *     definition before a change of the provider, keys or client
  */
-public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vaultRoles) {
+public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vaultRoles, List<Long> predecessors) {
+  private static final String PREDECESSORS = "predecessors";
 
   private static final String VAULT_ROLES = "vaultRoles";
   private static final String ORDINARY_MAX_TTL = "ordinaryMaxTtlSeconds";
@@ -39,6 +43,10 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
     vaultRoles = Collections.unmodifiableMap(kept);
   }
 
+  public StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vaultRoles) {
+    this(definition, vaultRoles, List.of());
+  }
+
   public VaultRoleFields vaultFields(IssuerRole role) {
     return vaultRoles.getOrDefault(role.name(), VaultRoleFields.NONE).withMaxTtlOf(role);
   }
@@ -48,7 +56,7 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
     Map<String, VaultRoleFields> next = new TreeMap<>(vaultRoles);
     next.put(role.name(), fields);
     return new StoredIssuer(definition.with(Stream.concat(rolesExcept(role.name()), Stream.of(role)).toList(), 0),
-        next);
+        next, predecessors);
   }
 
   public StoredIssuer withoutRole(String name) {
@@ -60,17 +68,22 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
   }
 
   StoredIssuer with(Issuer next) {
-    return new StoredIssuer(next, vaultRoles);
+    return new StoredIssuer(next, vaultRoles, predecessors);
   }
 
-  /** Without Vault's fields, this is the format of feature level 5. */
+  /** Without Vault's fields and predecessors, this is the format of feature level 5. */
   byte[] encode() {
     byte[] json = IssuerRegistry.encode(definition);
-    if (vaultRoles.isEmpty()) {
+    if (vaultRoles.isEmpty() && predecessors.isEmpty()) {
       return json;
     }
     JsonOutput out = new JsonOutput().beginObject();
     RawJson.of(json).members().forEach((name, value) -> out.name(name).raw(value));
+    if (!predecessors.isEmpty()) {
+      out.name(PREDECESSORS).beginArray();
+      predecessors.forEach(out::number);
+      out.endArray();
+    }
     out.name(VAULT_ROLES).beginObject();
     vaultRoles.forEach(
         (role, fields) -> out.name(role).beginObject().name(ORDINARY_MAX_TTL).number(fields.ordinaryMaxTtlSeconds())
@@ -87,11 +100,13 @@ public record StoredIssuer(Issuer definition, Map<String, VaultRoleFields> vault
     try (RawJson parsed = RawJson.parse(json)) {
       Map<String, RawJson> members = parsed.members();
       RawJson roles = members.remove(VAULT_ROLES);
+      RawJson earlier = members.remove(PREDECESSORS);
       Map<String, VaultRoleFields> fields = new TreeMap<>();
       if (roles != null) {
         roles.members().forEach((role, value) -> fields.put(role, decodeFields(value.members())));
       }
-      return new StoredIssuer(Codecs.of(Issuer.class).decode(roles == null ? json : RawJson.object(members)), fields);
+      return new StoredIssuer(Codecs.of(Issuer.class).decode(roles == null ? json : RawJson.object(members)), fields,
+          earlier == null ? List.of() : earlier.elements().stream().map(each -> Long.valueOf(each.text())).toList());
     } catch (BadMessageException e) {
       throw new IllegalStateException("a stored issuer is malformed: " + e.getMessage(), e);
     }

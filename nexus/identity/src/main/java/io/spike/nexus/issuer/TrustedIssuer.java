@@ -7,6 +7,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.RoleStatus;
 import io.spike.store.policy.IdShape;
 import java.time.Instant;
@@ -31,6 +32,9 @@ public final class TrustedIssuer {
   private final List<IssuerRoleBinding> bindings;
   private final List<EnabledRole> enabledRoles;
   private final GroupConditions groupConditions;
+  private final List<Long> predecessors;
+  private final @Nullable CiService ciService;
+  private final boolean expiresAtWarnAfter;
 
   /** A role that accepts logins, and the IDs that it can yield. */
   record EnabledRole(IssuerRoleBinding binding, IdShape ids) {
@@ -44,13 +48,22 @@ public final class TrustedIssuer {
   * What a JWT authenticates.
   *
   * @param account its {@code sub}; empty if it has no valid one
+  * @param projectId the number of a CI job's project, if a role builds IDs from that; otherwise empty
   * @param groups null if the role has no groups claim
   */
-  public record Identity(SpiffeId id, IssuerRole role, String subject, String account,
+  public record Identity(SpiffeId id, IssuerRole role, String subject, String account, String projectId,
       @Nullable ClaimedGroups groups, ClaimedRoles roles) {}
 
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
+    this(definition, keys, trustRoots, List.of());
+  }
+
+  /** @param predecessors as in {@link StoredIssuer} */
+  TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots, List<Long> predecessors) {
     this.definition = definition;
+    this.predecessors = predecessors;
+    this.ciService = CiService.of(definition).orElse(null);
+    this.expiresAtWarnAfter = definition.expireAtWarnAfter();
     this.keys = keys;
     this.blocks = new BlockedLogins(definition.blocks());
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
@@ -60,8 +73,13 @@ public final class TrustedIssuer {
     this.groupConditions = new GroupConditions(definition, bindings);
   }
 
-  TrustedIssuer(TrustedIssuer issuer, List<InheritedBlocks> inherited) {
+  TrustedIssuer(TrustedIssuer issuer, List<InheritedBlocks> inherited, int featureLevel) {
     this.definition = issuer.definition;
+    this.predecessors = issuer.predecessors;
+    this.ciService = issuer.ciService;
+    this.expiresAtWarnAfter = featureLevel >= FeatureLevel.DEFAULT_WARN_AFTER
+        ? !definition.ignoreWarnAfter()
+        : definition.expireAtWarnAfter();
     this.keys = issuer.keys;
     this.blocks = issuer.blocks;
     this.bindings = issuer.bindings;
@@ -85,8 +103,11 @@ public final class TrustedIssuer {
       JwtClaims claims = new JwtClaims(signed.getClaims());
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
+      if (expiresAtWarnAfter) {
+        JwtVerifier.requireBeforeWarnAfter(claims, now);
+      }
       claims.requireBoundClaims(definition.boundClaims());
-      if (isBlocked(subject) || inherited.stream().anyMatch(each -> each.rejects(claims))) {
+      if (isBlocked(subject) || isProjectBlocked(claims) || inherited.stream().anyMatch(each -> each.rejects(claims))) {
         throw new InvalidJwtException("this login is blocked; an administrator can run 'spike auth unblock'");
       }
       // Only now, so that outsiders cannot probe for role names.
@@ -108,16 +129,41 @@ public final class TrustedIssuer {
     }
   }
 
+  /** A project can customize its subjects so that they do not name it. */
+  private boolean isProjectBlocked(JwtClaims claims) throws InvalidJwtException {
+    return ciService != null && claims.text(ciService.pathClaim()).filter(blocks::isBlocked).isPresent();
+  }
+
+  private String projectId(JwtClaims claims) throws InvalidJwtException {
+    CiService service = ciService;
+    return service != null && bindings.stream().anyMatch(binding -> binding.template().uses(service.idClaim()))
+        ? claims.text(service.idClaim()).filter(IssuerNames::isValidClaimedName).orElse("")
+        : "";
+  }
+
+  /** Whether the name stands for the subjects of a CI project's jobs, rather than being a subject itself. */
+  public boolean isProject(String name) {
+    return ciService != null && CiService.isProjectPath(name) && !subjectClaim().equals(ciService.pathClaim());
+  }
+
+  Optional<CiService> ciService() {
+    return Optional.ofNullable(ciService);
+  }
+
+  List<Long> predecessors() {
+    return predecessors;
+  }
+
   private Identity identityFor(IssuerRoleBinding binding, JwtClaims claims, String subject, Instant now)
       throws InvalidJwtException {
     IssuerRole role = binding.role();
     String account = claims.text("sub").filter(IssuerNames::isValidClaimedName).orElse("");
     ClaimedRoles roles = groupConditions.evaluate(claims, role, now);
     try {
-      return new Identity(binding.identityFor(claims), role, subject, account,
+      return new Identity(binding.identityFor(claims), role, subject, account, projectId(claims),
           role.groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, role, now), roles);
     } catch (InvalidJwtException e) {
-      throw binding.idFrom(claims).map(id -> e.withClaimed(new Identity(id, role, subject, account, null, roles)))
+      throw binding.idFrom(claims).map(id -> e.withClaimed(new Identity(id, role, subject, account, "", null, roles)))
           .orElse(e);
     }
   }

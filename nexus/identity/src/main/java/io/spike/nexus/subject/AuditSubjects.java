@@ -1,83 +1,52 @@
 package io.spike.nexus.subject;
 
 import io.spike.api.ResolveSubjectResponse;
-import io.spike.api.text.ShellWord;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
-import io.spike.nexus.call.Failure;
-import io.spike.nexus.issuer.IssuerView;
-import io.spike.nexus.issuer.RoleView;
+import io.spike.nexus.issuer.CiService;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the SPIFFE ID or login under which audit records and incidents know a subject. For one request; not thread-safe. */
-public record AuditSubjects(VisibleIssuers issuers, RecordedLogins recorded) {
-
-  public ResolveSubjectResponse resolve(SubjectName subject) throws Failure {
-    return switch (subject) {
-      case SubjectName.Id(SpiffeId id) -> actor(id.toString());
-      case SubjectName.AtAnyIssuer(String name) -> ofName(issuers.reaching(List.of(issuers.callerTenant())), "*", name);
-      case SubjectName.Login(IssuerScopedName name) ->
-        ofName(issuers.find(name).stream().toList(), name.qualifiedIssuer(), name.name());
-      case SubjectName.LoginRole(IssuerScopedName name) -> ofRole(name);
-      case SubjectName.Group(IssuerScopedName name) -> throw severalIdentities(name.toGrantee());
-    };
+/** Describes a resolved subject to clients, with the filter for its audit records. For one request; not thread-safe. */
+public record AuditSubjects(SubjectResolver resolver) {
+  /** One ID or login pattern if that is enough, because only such a query can use an index or be proved. */
+  public ResolveSubjectResponse describe(String text, ResolvedSubject subject) {
+    String id = onlyId(subject).orElse("");
+    String login = onlyPattern(subject).orElse("");
+    return new ResolveSubjectResponse(id.isEmpty() && login.isEmpty() ? text.strip() : id, login, null,
+        subject.ids().stream().map(SpiffeId::toString).toList(), names(subject, false), names(subject, true),
+        subject.gaps(), subject.obstacle());
   }
 
-  private ResolveSubjectResponse ofName(List<IssuerView> candidates, String issuerPattern, String name) throws Failure {
-    if (candidates.stream().anyMatch(issuer -> LoginClaims.isRepository(issuer, name)
-        && issuer.subjectClaim().equals(LoginClaims.ACCOUNT) && recorded.spellingsOf(issuer, name).isEmpty())) {
-      return login(issuerPattern + ":repo:" + name + ":*");
+  private static List<String> names(ResolvedSubject subject, boolean isCovered) {
+    return subject.logins().stream().filter(login -> login.isCovered() == isCovered)
+        .map(login -> login.name().toString()).toList();
+  }
+
+  private Optional<String> onlyId(ResolvedSubject subject) {
+    List<String> ids = subject.ids().stream().map(SpiffeId::toString).toList();
+    List<String> used = ids.size() == 1
+        ? ids
+        : ids.stream().filter(id -> resolver.recorded().hasId(id, resolver.issuers().callerTenant())).toList();
+    return subject.logins().isEmpty() && subject.gapsInName().isEmpty() && used.size() <= 1
+        ? Stream.concat(used.stream(), ids.stream()).findFirst()
+        : Optional.empty();
+  }
+
+  /** A pattern is case-sensitive, so it has the recorded spelling. */
+  private Optional<String> onlyPattern(ResolvedSubject subject) {
+    List<IssuerScopedName> logins = subject.logins().stream().map(ResolvedSubject.Login::name).toList();
+    boolean isAtAnyIssuer = !subject.nameAtAnyIssuer().isEmpty();
+    if (!subject.ids().isEmpty() || !subject.gapsInName().isEmpty() || (!isAtAnyIssuer && logins.size() != 1)) {
+      return Optional.empty();
     }
-    List<String> spellings = candidates.stream().flatMap(issuer -> recorded.spellingsOf(issuer, name).stream())
-        .toList();
-    // Where the issuer's subject is another claim, only the ID shows the name.
-    List<String> others = candidates.stream().filter(issuer -> LoginClaims.hasNamesLike(issuer, name))
-        .map(issuer -> LoginClaims.of(issuer, name)).filter(claims -> claims.subject().isEmpty())
-        .flatMap(this::loginsWithOwnId).distinct().toList();
-    if (others.isEmpty()) {
-      return login(
-          issuerPattern + ":" + (spellings.isEmpty() || spellings.contains(name) ? name : spellings.getFirst()));
-    }
-    if (others.size() > 1 || !spellings.isEmpty()) {
-      throw Failure.badRequest("several logins belong to " + name
-          + "; name one of them, as 'spike audit query --group-by login' lists them");
-    }
-    return login(others.getFirst());
-  }
-
-  private Stream<String> loginsWithOwnId(LoginClaims claims) {
-    IssuerView issuer = claims.issuer();
-    Set<String> ids = issuer.roles().stream().flatMap(role -> claims.ownId(role).stream()).collect(Collectors.toSet());
-    return recorded.at(issuer).stream().filter(login -> ids.contains(login.id()))
-        .map(login -> issuer.qualify(login.subject()).toString());
-  }
-
-  private ResolveSubjectResponse ofRole(IssuerScopedName name) throws Failure {
-    RoleView role = issuers.find(name).flatMap(issuer -> issuer.role(name.name()))
-        .orElseThrow(() -> Failure.badRequest("there is no such role now; name the SPIFFE ID that it yielded"));
-    if (role.issuer().definition().isAppRole()) {
-      return login(VisibleIssuers.spell(role));
-    }
-    if (!role.ids().isSingle()) {
-      throw severalIdentities(VisibleIssuers.spell(role));
-    }
-    return actor(role.ids().example());
-  }
-
-  private static Failure severalIdentities(String subject) {
-    return Failure.badRequest("this request is about one identity, and " + subject
-        + " has several; name one of them, or see what they all have read with:"
-        + " spike access list " + ShellWord.of(subject) + " FOLDER/");
-  }
-
-  private static ResolveSubjectResponse actor(String id) {
-    return new ResolveSubjectResponse(id, "", null);
-  }
-
-  private static ResolveSubjectResponse login(String pattern) {
-    return new ResolveSubjectResponse("", pattern, null);
+    String name = isAtAnyIssuer ? subject.nameAtAnyIssuer() : logins.getFirst().name();
+    List<String> spellings = logins.stream().flatMap(login -> resolver.recorded().at(login).stream())
+        .map(RecordedLogins.Login::subject).filter(name::equalsIgnoreCase).distinct().toList();
+    boolean isOneName = spellings.size() <= 1 && logins.stream().allMatch(login -> login.name().equalsIgnoreCase(name))
+        && !CiService.isProjectPath(name) && CiService.projectOf(name).isEmpty();
+    return Optional.of((isAtAnyIssuer ? "*" : logins.getFirst().qualifiedIssuer()) + ":"
+        + (spellings.isEmpty() ? name : spellings.getFirst())).filter(_ -> isOneName);
   }
 }

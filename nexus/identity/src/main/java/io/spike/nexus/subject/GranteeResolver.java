@@ -4,14 +4,15 @@ import io.spike.api.access.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.IssuerView;
 import io.spike.nexus.issuer.RoleView;
 import io.spike.store.policy.IdShape;
 import io.spike.store.policy.Literals;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,14 +26,18 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
 
   public Grantee resolve(SubjectName subject) throws Failure {
     return switch (subject) {
-      case SubjectName.Id(SpiffeId id) ->
-        new Grantee(issuers.spellId(id.toString()), Literals.exactly(id.toString()),
-            List.of(IdShape.of(id.toString())), issuers.holderOf(id), false, "");
+      case SubjectName.Id(SpiffeId id) -> ofId(issuers.spellId(id.toString()), id);
+      case SubjectName.Holder holder -> ofId(holder.toString(), holder.id());
       case SubjectName.AtAnyIssuer(String name) -> login(onlyIssuerOf(name), name);
-      case SubjectName.Login(IssuerScopedName name) -> login(requireIssuer(name), name.name());
+      case SubjectName.Login(IssuerScopedName name) -> login(requireIssuer(name), LoginNames.normalize(requireIssuer(name), name.name()));
       case SubjectName.Group(IssuerScopedName name) -> group(requireIssuer(name), name);
       case SubjectName.LoginRole(IssuerScopedName name) -> role(requireIssuer(name), name.name());
     };
+  }
+
+  private Grantee ofId(String subject, SpiffeId id) {
+    return new Grantee(subject, Literals.exactly(id.toString()), List.of(IdShape.of(id.toString())),
+        issuers.holderOf(id), false, "");
   }
 
   /** Empty where {@link #resolve} throws. */
@@ -44,11 +49,13 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
     }
   }
 
-  /** The plainest subject that stands for exactly this ID: the login or its role, or else the ID. */
+  /** The plainest subject that stands for exactly this ID: the login, its role or its CI project, or else the ID. */
   public String nameOf(String id, String login) {
     Stream<String> roles = IssuerScopedName.parse(login).flatMap(issuers::find).filter(issuers::mayRead).stream()
         .flatMap(issuer -> issuer.roles().stream()).filter(role -> role.ids().contains(id)).map(VisibleIssuers::spell);
-    return Stream.concat(Stream.of(login), roles).flatMap(subject -> find(subject).stream())
+    Stream<String> project = IssuerScopedName.parse(login).stream()
+        .flatMap(job -> CiService.projectOf(job.name()).map(path -> job.qualifiedIssuer() + ":" + path).stream());
+    return Stream.of(Stream.of(login), roles, project).flatMap(Function.identity()).flatMap(subject -> find(subject).stream())
         .filter(grantee -> grantee.pattern().equals(Literals.exactly(id))).map(Grantee::subject).findFirst()
         .orElseGet(() -> issuers.spellId(id));
   }
@@ -95,7 +102,7 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
     if (issuer.definition().isAppRole()) {
       return role(issuer, name);
     }
-    LoginClaims claims = withOnlyAccount(LoginClaims.of(issuer, name));
+    LoginClaims claims = LoginClaims.of(issuer, name).withOnlyAccount();
     List<RoleView> admitting = issuer.roles().stream()
         .filter(role -> !role.isPrivileged() && role.idsFor(claims.values()).isPresent()).toList();
     List<RoleView> own = admitting.stream().filter(role -> claims.ownId(role).isPresent()).toList();
@@ -114,10 +121,10 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
     }
     requireUnshared(IdShape.of(id), each -> own.contains(each) && claims.ownId(each).equals(Optional.of(id)));
     String lower = name.toLowerCase(Locale.ROOT);
-    boolean ignoresCase = withOnlyAccount(LoginClaims.of(issuer, lower)).ownId(role).equals(Optional.of(id));
+    boolean ignoresCase = LoginClaims.of(issuer, lower).withOnlyAccount().ownId(role).equals(Optional.of(id));
     return new Grantee(issuer.qualify(ignoresCase ? lower : name).toString(), Literals.exactly(id),
         List.of(IdShape.of(id)),
-        issuer.principal(id, List.of()), issuer.isBlocked(claims.subject()), caveat(claims, name, role, id));
+        issuer.principal(id, List.of()), issuer.isBlocked(claims.blockName()), caveat(claims, name, role, id));
   }
 
   /** The provider has the list of its users, so only past logins can reveal a typing error. */
@@ -140,15 +147,6 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
     return isKnown ? "" : "no login of " + name + " is recorded yet; check its spelling and letter case";
   }
 
-  /** An address that has changed hands, or that its account has given up, says nothing about who has it now. */
-  private static LoginClaims withOnlyAccount(LoginClaims claims) {
-    Map<String, List<String>> accounts = claims.accounts();
-    return accounts.entrySet().stream()
-        .filter(account -> accounts.size() == 1 && !account.getValue().isEmpty()
-            && account.getValue().getLast().equalsIgnoreCase(claims.subject()))
-        .map(account -> claims.withAccount(account.getKey())).findFirst().orElse(claims);
-  }
-
   private String explainMissingId(LoginClaims claims, IssuerScopedName login, List<RoleView> admitting) {
     if (admitting.isEmpty()) {
       return "no role of issuer " + claims.issuer() + " gives " + login.name()
@@ -160,10 +158,17 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
           ? "which only a login reveals; have the person log in once, or grant to a group"
           : "and this name has changed hands or was given up; name the SPIFFE ID that 'spike whoami' shows the person");
     }
-    String repository = login.name().replaceFirst("^repo:([^:]+):.*", "$1");
-    if (!repository.equals(login.name()) && LoginClaims.isRepository(claims.issuer(), repository)) {
-      return "other branches share this job's ID; grant to all of them as " + claims.issuer().qualify(repository)
+    String project = CiService.projectOf(login.name()).orElse("");
+    if (LoginClaims.isProject(claims.issuer(), project)) {
+      return "other branches share this job's ID; grant to all of them as " + claims.issuer().qualify(project)
           + ", or to a role that binds the branch";
+    }
+    if (LoginClaims.isProject(claims.issuer(), login.name()) && admitting.stream()
+        .anyMatch(role -> role.buildsIdFrom(claims.issuer().ciService().orElseThrow().idClaim()))) {
+      return "the ID of " + login + " is built from the project's number, "
+          + (claims.issuer().projectIds(login.name()).isEmpty()
+              ? "which only a login reveals; have one of its jobs log in, or name the SPIFFE ID"
+              : "and several projects have had this path; name the SPIFFE ID");
     }
     return login
         + " has no ID of its own: its roles build the ID from other claims, so other logins can share it; name the role or the SPIFFE ID"

@@ -1,5 +1,7 @@
 package io.spike.nexus.subject;
 
+import io.spike.api.Issuer;
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.IssuerView;
 import io.spike.nexus.issuer.RoleView;
 import io.spike.store.policy.IdShape;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +20,6 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
 
   static final String ACCOUNT = "sub";
   private static final String EMAIL = "email";
-  private static final String REPOSITORY = "repository";
-  private static final String REPOSITORY_OWNER = "repository_owner";
   private static final String NAMESPACE = "/kubernetes.io/namespace";
   private static final String SERVICE_ACCOUNT = "/kubernetes.io/serviceaccount/name";
   private static final Pattern SERVICE_ACCOUNT_SUBJECT = Pattern
@@ -38,19 +39,29 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
   /** Whether the issuer's settings show that it has names of this kind: addresses, or service accounts. */
   static boolean hasNamesLike(IssuerView issuer, String name) {
     return isServiceAccount(name)
-        ? issuer.definition().expireAtWarnAfter()
-            || issuer.roles().stream().anyMatch(role -> role.dependsOn(NAMESPACE) || role.dependsOn(SERVICE_ACCOUNT))
+        ? issuer.definition().expireAtWarnAfter() || issuer.roles().stream().anyMatch(LoginClaims::isForPods)
         : issuer.namesPeople() || separatesByEmail(issuer);
   }
 
-  /** Whether that cannot be ruled out. */
+  static boolean isForPods(RoleView role) {
+    return role.dependsOn(NAMESPACE) || role.dependsOn(SERVICE_ACCOUNT);
+  }
+
+  /** Whether that cannot be ruled out. A groups claim does not rule out pods, because a JWT may lack it. */
   static boolean mayHaveNamesLike(IssuerView issuer, String name) {
-    boolean mayHavePeople = issuer.namesPeople() || !issuer.definition().clientId().isEmpty()
-        || issuer.roles().stream().anyMatch(role -> role.hasGroups() || role.dependsOn(EMAIL));
-    return hasNamesLike(issuer, name) || (isServiceAccount(name)
-        ? !mayHavePeople && !issuer.definition().isAppRole()
-            && issuer.roles().stream().noneMatch(role -> role.dependsOn(REPOSITORY) || role.dependsOn(REPOSITORY_OWNER))
-        : mayHavePeople);
+    if (hasNamesLike(issuer, name)) {
+      return true;
+    }
+    Issuer definition = issuer.definition();
+    return isServiceAccount(name)
+        ? !definition.isAppRole() && !issuer.namesPeople() && issuer.ciService().isEmpty()
+            && !definition.audiences().equals(List.of(definition.clientId()))
+            && !issuer.roles().stream().allMatch(role -> role.dependsOn(EMAIL))
+        : isForPeople(issuer) || issuer.roles().stream().anyMatch(RoleView::hasGroups);
+  }
+
+  static boolean isForPeople(IssuerView issuer) {
+    return issuer.isForPeople() || issuer.roles().stream().anyMatch(role -> role.dependsOn(EMAIL));
   }
 
   private static boolean separatesByEmail(IssuerView issuer) {
@@ -64,15 +75,19 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
       return new LoginClaims(issuer,
           Map.of(ACCOUNT, name, NAMESPACE, account.group(1), SERVICE_ACCOUNT, account.group(2)));
     }
-    if (isRepository(issuer, name)) {
-      return new LoginClaims(issuer, Map.of(REPOSITORY, name, REPOSITORY_OWNER, name.substring(0, name.indexOf('/'))));
+    if (isProject(issuer, name)) {
+      CiService service = issuer.ciService().orElseThrow();
+      LoginClaims claims = new LoginClaims(issuer,
+          Map.of(service.pathClaim(), name, service.ownerClaim(), name.substring(0, name.lastIndexOf('/'))));
+      List<String> numbers = issuer.projectIds(name);
+      return numbers.size() == 1 ? claims.with(service.idClaim(), numbers.getFirst()) : claims;
     }
     return isAddress(name) && separatesByEmail(issuer) ? ofEmail(issuer, name) : ofSubject(issuer, name);
   }
 
-  /** Whether the name stands for all jobs of a GitHub repository, whose subjects differ by branch. */
-  static boolean isRepository(IssuerView issuer, String name) {
-    return name.matches("[\\w.-]+/[\\w.-]+") && issuer.roles().stream().anyMatch(role -> role.dependsOn(REPOSITORY));
+  /** Whether the name stands for all jobs of a CI project, whose subjects differ by branch. */
+  static boolean isProject(IssuerView issuer, String name) {
+    return issuer.ciService().isPresent() && CiService.isProjectPath(name);
   }
 
   static LoginClaims ofEmail(IssuerView issuer, String address) {
@@ -88,28 +103,55 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
     return values.getOrDefault(issuer.subjectClaim(), "");
   }
 
+  /** The name under which it would be blocked: its subject or its project; empty if both are unknown. */
+  String blockName() {
+    return subject().isEmpty()
+        ? issuer.ciService().map(service -> values.getOrDefault(service.pathClaim(), "")).orElse("")
+        : subject();
+  }
+
   Map<String, List<String>> accounts() {
     return subject().isEmpty() ? Map.of() : issuer.accountsUsing(subject());
   }
 
   LoginClaims withAccount(String account) {
+    return with(ACCOUNT, account);
+  }
+
+  /** An address that has changed hands, or that its account has given up, says nothing about who has it now. */
+  LoginClaims withOnlyAccount() {
+    Map<String, List<String>> accounts = accounts();
+    return accounts.entrySet().stream()
+        .filter(account -> accounts.size() == 1 && !account.getValue().isEmpty()
+            && account.getValue().getLast().equalsIgnoreCase(subject()))
+        .map(account -> withAccount(account.getKey())).findFirst().orElse(this);
+  }
+
+  private LoginClaims with(String claim, String value) {
     Map<String, String> more = new HashMap<>(values);
-    more.put(ACCOUNT, account);
+    more.put(claim, value);
     return new LoginClaims(issuer, more);
   }
 
   /** The ID that the role gives to this login and to no other; empty if there is none, or it depends on an unknown claim. */
   Optional<String> ownId(RoleView role) {
     boolean isSeparate = Stream
-        .of(Set.of(issuer.subjectClaim()), Set.of(ACCOUNT), Set.of(EMAIL), Set.of(REPOSITORY),
-            Set.of(NAMESPACE, SERVICE_ACCOUNT))
+        .of(Set.of(issuer.subjectClaim()), Set.of(ACCOUNT), Set.of(EMAIL), Set.of(NAMESPACE, SERVICE_ACCOUNT))
         .filter(claims -> !claims.equals(Set.of(NAMESPACE)) && !claims.equals(Set.of(SERVICE_ACCOUNT)))
         .anyMatch(claims -> values.keySet().containsAll(claims)
             && claims.stream().allMatch(claim -> role.separates(claim, values.getOrDefault(claim, ""))));
-    // The owner and the last segment of a repository make up its name.
-    boolean isOwnRepository = values.containsKey(REPOSITORY) && role.buildsIdFrom(REPOSITORY)
-        && role.separates(REPOSITORY_OWNER, values.getOrDefault(REPOSITORY_OWNER, ""));
-    return role.idsFor(values).filter(ids -> (isSeparate || isOwnRepository) && ids.isSingle()).map(IdShape::example)
-        .filter(role.ids()::contains);
+    return role.idsFor(values).filter(ids -> (isSeparate || separatesProject(role)) && ids.isSingle())
+        .map(IdShape::example).filter(role.ids()::contains);
+  }
+
+  /** The owner and the last segment of a project make up its path. */
+  private boolean separatesProject(RoleView role) {
+    Predicate<String> separates = claim -> values.containsKey(claim)
+        && role.separates(claim, values.getOrDefault(claim, ""));
+    return issuer.ciService()
+        .filter(service -> separates.test(service.pathClaim()) || separates.test(service.idClaim())
+            || (values.containsKey(service.pathClaim()) && role.buildsIdFrom(service.pathClaim())
+                && separates.test(service.ownerClaim())))
+        .isPresent();
   }
 }

@@ -3,6 +3,7 @@ package io.spike.nexus.subject;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.IssuerView;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.RoleView;
@@ -13,10 +14,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds every way in which a subject may authenticate. {@link GranteeResolver} must never include anyone else, whereas this
+ * Finds every ID, group and role with which a subject may authenticate. {@link GranteeResolver} must never include anyone else, whereas this
  * class must never leave the subject out, so it keeps what is doubtful and marks it. For one request; not thread-safe.
  */
 public final class SubjectIdentities {
@@ -50,7 +52,8 @@ public final class SubjectIdentities {
 
   /** No block of a login and no closed tenant stops an SVID. Pods often have one, and people seldom. */
   private boolean mayHaveSvid(SubjectName subject, SubjectIdentity identity, Collection<String> tenants) {
-    return identity.relation() == Relation.OWN && identity.ids().isSingle() && !(subject instanceof SubjectName.Id)
+    return identity.relation() == Relation.OWN && identity.ids().isSingle() && identity.role() != null
+        && !(subject instanceof SubjectName.Id || subject instanceof SubjectName.Holder)
         && ((subject instanceof SubjectName.AtAnyIssuer(String name) && LoginClaims.isServiceAccount(name))
             || recorded.hasUsedSvid(identity.ids().example(), tenants));
   }
@@ -58,15 +61,68 @@ public final class SubjectIdentities {
   private Stream<SubjectIdentity> ofName(SubjectName subject, Collection<String> tenants) {
     return switch (subject) {
       case SubjectName.Id(SpiffeId id) -> ofId(id);
-      case SubjectName.AtAnyIssuer(String name) ->
-        issuers.reaching(tenants).stream().flatMap(issuer -> atIssuer(issuer, name));
-      case SubjectName.Login(IssuerScopedName name) ->
-        issuers.find(name).stream().flatMap(issuer -> ofLogin(issuer, name.name()));
+      case SubjectName.Holder holder ->
+        new SubjectResolver(issuers, recorded).usedIdsOf(holder).stream().flatMap(this::ofId);
+      case SubjectName.AtAnyIssuer(String name) -> issuers.reaching(tenants).stream()
+          .flatMap(issuer -> Stream.concat(atIssuer(issuer, name), ofAccountElsewhere(issuer, name, tenants)));
+      case SubjectName.Login(IssuerScopedName name) -> issuers.find(name).stream().flatMap(issuer -> {
+        String plain = LoginNames.normalize(issuer, name.name());
+        return Stream.concat(ofLogin(issuer, plain), atOtherIssuers(issuer, plain, tenants, _ -> true));
+      });
       case SubjectName.Group(IssuerScopedName name) ->
         issuers.find(name).stream().flatMap(issuer -> ofGroup(issuer, name));
       case SubjectName.LoginRole(IssuerScopedName name) ->
-        issuers.find(name).flatMap(issuer -> issuer.role(name.name())).map(SubjectIdentities::ofRole).stream();
+        issuers.find(name).flatMap(issuer -> issuer.role(name.name())).stream()
+            .flatMap(role -> Stream.concat(Stream.of(ofRole(role)), inOtherRoles(role)));
     };
+  }
+
+  /** A JWT can be presented to every role of its issuer. */
+  private Stream<SubjectIdentity> inOtherRoles(RoleView role) {
+    return role.issuer().roles().stream().filter(other -> !other.equals(role) && !role.issuer().definition().isAppRole())
+        .flatMap(other -> other.idsFor(role.fixedClaims()).stream().map(ids -> through(other, Relation.SHARED, ids, "",
+            "those who log in with this role may also use " + issuers.describe(other))));
+  }
+
+  /** An issuer that records only account numbers has the person whose number another issuer knows. */
+  private Stream<SubjectIdentity> ofAccountElsewhere(IssuerView issuer, String address, Collection<String> tenants) {
+    return issuer.accountsUsing(address).isEmpty()
+        ? Stream.empty()
+        : atOtherIssuers(issuer, address, tenants, other -> !other.namesPeople());
+  }
+
+  /** The same person, project or pod at the other issuers of its provider. */
+  private Stream<SubjectIdentity> atOtherIssuers(IssuerView issuer, String name, Collection<String> tenants,
+      Predicate<IssuerView> selection) {
+    LoginClaims known = LoginClaims.of(issuer, name).withOnlyAccount();
+    return issuers.reaching(tenants).stream().filter(selection)
+        .filter(other -> issuer.sharesProviderWith(other) && isOfSameKind(issuer, name, other)).flatMap(other -> {
+          List<String> names = LoginClaims.isProject(issuer, name) || LoginClaims.isServiceAccount(name)
+              ? List.of(name)
+              : issuer.subjectsAt(other, name);
+          String account = known.values().get(LoginClaims.ACCOUNT);
+          Stream<SubjectIdentity> found = names.isEmpty()
+              ? ofClaims(new LoginClaims(other, known.values()), "")
+              : names.stream().flatMap(each -> account != null && other.namesPeople()
+                  && other.accountsUsing(each).isEmpty()
+                      ? ofClaims(LoginClaims.ofSubject(other, each).withAccount(account), "")
+                      : ofLogin(other, each));
+          return issuer.passesBlocksTo(other) || other.passesBlocksTo(issuer) || LoginClaims.isProject(other, name)
+              ? found
+              : found.map(identity -> identity.doubted("the subject may also log in at issuer " + other));
+        });
+  }
+
+  /** One provider can serve both people and CI jobs. */
+  private static boolean isOfSameKind(IssuerView issuer, String name, IssuerView other) {
+    if (LoginClaims.isServiceAccount(name)) {
+      return LoginClaims.mayHaveNamesLike(other, name);
+    }
+    if (LoginClaims.isProject(issuer, name) || CiService.projectOf(name).isPresent()) {
+      return other.ciService().equals(issuer.ciService());
+    }
+    return other.isForPeople()
+        || (other.ciService().isEmpty() && !other.roles().stream().allMatch(LoginClaims::isForPods));
   }
 
   /** Everyone who logs in with a role. */
@@ -129,7 +185,7 @@ public final class SubjectIdentities {
         .filter(role -> claims.issuer().hasGroupFor(role, claims.subject()).orElse(true))
         .flatMap(role -> role.idsFor(claims.values())
             .map(ids -> through(role, claims.ownId(role).isPresent() ? Relation.OWN : Relation.SHARED,
-                ids, claims.subject(), doubt.isEmpty() ? doubtAbout(claims, role, ids) : doubt))
+                ids, claims.blockName(), doubt.isEmpty() ? doubtAbout(claims, role, ids) : doubt))
             .stream());
   }
 

@@ -12,10 +12,26 @@ import java.util.function.UnaryOperator;
 /** A subject as someone has typed it. */
 public sealed interface SubjectName {
 
-  String FORMS = "an address, ISSUER:SUBJECT, group:ISSUER:GROUP, role:ISSUER:ROLE, serviceaccount:NAMESPACE:NAME, person:NAME or a SPIFFE ID";
+  String FORMS = "an address, ISSUER:SUBJECT, group:ISSUER:GROUP, role:ISSUER:ROLE, serviceaccount:NAMESPACE:NAME, person:NAME, workload:NAME or a SPIFFE ID";
 
   /** A literal SPIFFE ID. */
   record Id(SpiffeId id) implements SubjectName {}
+
+  /**
+   * The holder of certificates, as {@code person:NAME} or {@code workload:NAME}.
+   *
+   * @param id that of its ordinary certificate; a person can have others for built-in roles
+   */
+  record Holder(String kind, String name, SpiffeId id) implements SubjectName {
+    public boolean isPerson() {
+      return kind.equals(HolderIds.PERSON);
+    }
+
+    @Override
+    public String toString() {
+      return kind + ":" + name;
+    }
+  }
 
   /** An address or the subject of a Kubernetes service account, at whichever issuer has it. */
   record AtAnyIssuer(String subject) implements SubjectName {}
@@ -29,8 +45,8 @@ public sealed interface SubjectName {
   /** Everyone who logs in with a role. */
   record LoginRole(IssuerScopedName name) implements SubjectName {}
 
-  /** @param isSystemIssuer lets an issuer that is named like a keyword keep the spelling of its logins */
-  static SubjectName parse(String typed, String trustDomain, Predicate<String> isSystemIssuer) throws Failure {
+  /** @param isIssuer lets an issuer that is named like a keyword keep the spelling of its logins */
+  static SubjectName parse(String typed, String trustDomain, Predicate<String> isIssuer) throws Failure {
     String text = typed.strip();
     if (text.contains("*") || text.startsWith("^")) {
       throw Failure.badRequest("a subject cannot be a pattern; for several identities, name their group or login role");
@@ -51,8 +67,8 @@ public sealed interface SubjectName {
     }
     String keyword = text.substring(0, colon);
     String rest = text.substring(colon + 1);
-    return switch (isSystemIssuer.test(keyword) ? "" : keyword) {
-      case PersonIds.KEYWORD -> new Id(PersonIds.idOf(rest, trustDomain));
+    return switch (isIssuer.test(keyword) ? "" : keyword) {
+      case HolderIds.PERSON, HolderIds.WORKLOAD -> HolderIds.parse(keyword, rest, trustDomain);
       case "group" -> new Group(scoped(rest, "a group is group:ISSUER:GROUP, such as group:sso:payments"));
       case "role" -> new LoginRole(scoped(rest, "a login role is role:ISSUER:ROLE, such as role:github:deploy"));
       case "serviceaccount" -> serviceAccount("system:" + text.replace('/', ':'));
@@ -72,7 +88,7 @@ public sealed interface SubjectName {
       case Login(IssuerScopedName name) -> new Login(mapping.apply(name));
       case Group(IssuerScopedName name) -> new Group(mapping.apply(name));
       case LoginRole(IssuerScopedName name) -> new LoginRole(mapping.apply(name));
-      case Id _,AtAnyIssuer _ -> this;
+      case Id _,Holder _,AtAnyIssuer _ -> this;
     };
   }
 
@@ -95,6 +111,7 @@ public sealed interface SubjectName {
   default boolean isSpelledBy(String resolved, BiPredicate<String, String> isEqual) {
     return switch (this) {
       case Id(SpiffeId id) -> isEqual.test(EscapedIds.toReadable(id.toString()), resolved);
+      case Holder holder -> isEqual.test(holder.toString(), resolved);
       case AtAnyIssuer(String subject) -> isEqual.test(subject, resolved.substring(resolved.indexOf(':') + 1));
       case Login(IssuerScopedName name) -> isEqual.test(name.toString(), resolved);
       case Group(IssuerScopedName name) -> isEqual.test(name.toGrantee(), resolved);

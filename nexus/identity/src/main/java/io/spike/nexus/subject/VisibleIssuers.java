@@ -2,6 +2,7 @@ package io.spike.nexus.subject;
 
 import io.spike.api.Issuer;
 import io.spike.api.access.EscapedIds;
+import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
@@ -50,7 +51,8 @@ public final class VisibleIssuers {
 
   /** In a pilot's request, an issuer without a tenant is its own if there is no system issuer of that name. */
   public SubjectName parse(String text) throws Failure {
-    SubjectName subject = SubjectName.parse(text, callers.trustDomain(), name -> find("", name).isPresent());
+    SubjectName subject = SubjectName.parse(text, callers.trustDomain(), name -> find("", name).isPresent()
+        || (name.equals(HolderIds.WORKLOAD) && find(callerTenant(), name).isPresent()));
     return subject.mapName(name -> find(name).isPresent() || SubjectName.insistsOnSystemIssuer(text)
         ? name
         : preferring(callerTenant(), name));
@@ -77,6 +79,25 @@ public final class VisibleIssuers {
     return Stream.concat(Stream.of(""), tenants.stream()).distinct().flatMap(tenant -> of(tenant).stream()).toList();
   }
 
+  /** The tenants with issuers that the caller may see. */
+  List<String> tenants() {
+    return caller.scope().isEmpty() ? callers.tenantsWithIssuers() : List.of(callerTenant());
+  }
+
+  /** Those of {@link #tenants} whose issuers cannot be read now. */
+  List<String> sealedTenants() {
+    return tenants().stream().filter(tenant -> !callers.canRead(tenant)).toList();
+  }
+
+  /** Whether the issuer is outside the tenant to which the caller is confined. */
+  boolean isForeign(IssuerView issuer) {
+    return caller.scope().isPresent() && !issuer.tenant().equals(callerTenant());
+  }
+
+  Roles trustRoots() {
+    return callers.trustRoots();
+  }
+
   /** The roles whose logins can use a tenant. */
   public List<RoleView> rolesReaching(String tenant) {
     return reaching(List.of(tenant)).stream().flatMap(issuer -> issuer.roles().stream()).toList();
@@ -86,7 +107,7 @@ public final class VisibleIssuers {
     return find(name.tenant(), name.issuer());
   }
 
-  Optional<IssuerView> find(String tenant, String name) {
+  public Optional<IssuerView> find(String tenant, String name) {
     return of(tenant).stream().filter(issuer -> issuer.definition().name().equals(name)).findFirst();
   }
 
@@ -97,7 +118,7 @@ public final class VisibleIssuers {
 
   /** The shortest text that {@link #parse} reads as this SPIFFE ID. */
   public String spellId(String id) {
-    return PersonIds.subjectOf(id, callers.trustDomain()).filter(_ -> find("", PersonIds.KEYWORD).isEmpty())
+    return HolderIds.personOf(id, callers.trustDomain()).filter(_ -> find("", HolderIds.PERSON).isEmpty())
         .orElseGet(() -> EscapedIds.toReadable(id));
   }
 

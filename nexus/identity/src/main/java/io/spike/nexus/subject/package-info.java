@@ -1,4 +1,4 @@
-/** Resolves the names that people use, such as addresses, groups and service accounts, through the issuers' roles. */
+/** Resolves the names that people use, such as addresses, groups and service accounts. No other code interprets them. */
 @NullMarked
 package io.spike.nexus.subject;
 

@@ -22,6 +22,7 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.TokenCutoff;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 /** Revokes all tokens of an identity by giving it a new {@link TokenCutoff}. Thread-safe. */
 public final class TokenRevocations {
 
-  /** An SVID's tokens last at most half as long. The rest is for a node whose clock was ahead when it issued one. */
+  /** A token that cannot be renewed lasts at most half as long. The rest is for a node whose clock was ahead when it issued one. */
   private static final long ID_CUTOFF_NANOS = Tokens.MAX_TTL.multipliedBy(2).toNanos();
   /** They must fit into one proposal. Only an address that several accounts have used can have over 100. */
   private static final int MAX_OTHER_SUBJECTS = 999;
@@ -76,7 +77,7 @@ public final class TokenRevocations {
     return holder.roles().isEmpty() && TenantPath.NAME.matcher(holder.tenant()).matches() ? holder.tenant() : "";
   }
 
-  /** Revokes the tokens of this ID that have no login. */
+  /** Revokes the tokens of this ID, whether an SVID or a login obtained them. */
   public Result<RevokeTokensResponse> revoke(Call call, SpiffeId id) throws Exception {
     String tenant = tenantOf(id);
     prepare(call, tenant, "a pilot can revoke only the tokens of its tenant's SPIFFE IDs");
@@ -85,7 +86,13 @@ public final class TokenRevocations {
     }
     return advance(call, () -> List.of(StoredCutoff.read(store, id)),
         new EntryLifetime(Clocks.nanos(clock) + ID_CUTOFF_NANOS, ID_CUTOFF_NANOS))
-        .map(time -> new RevokeTokensResponse(time, List.of(), List.of(), null));
+        .map(time -> new RevokeTokensResponse(time, List.of(), warningAboutOldNodes("that issuers gave this ID"), null));
+  }
+
+  private List<String> warningAboutOldNodes(String tokens) {
+    return store.state().requireCluster().featureLevel() >= FeatureLevel.LASTING_BLOCKS
+        ? List.of()
+        : List.of("nodes that are not upgraded yet still accept the tokens " + tokens + "; name each login too");
   }
 
   /** Revokes the tokens of this login, and those from under the other subjects that its account has used. */
@@ -105,10 +112,17 @@ public final class TokenRevocations {
         .limit(MAX_OTHER_SUBJECTS).toList();
     List<IssuerScopedName> logins = Stream.concat(Stream.of(login.name()), others.stream())
         .map(subject -> new IssuerScopedName(login.tenant(), login.issuer(), subject)).toList();
+    boolean isProject = issuer.isProject(login.name());
+    if (isProject && refusesEarlierJwts) {
+      throw Failure.badRequest("earlier JWTs can be refused only for one subject; to keep out a project, block it");
+    }
     // The JWTs are refused first, so that none of them gets a token after the tokens' cutoff.
     Instant jwtsRefusedUntil = refusesEarlierJwts ? refuseEarlierJwts(call, issuer, logins) : null;
     return advance(call, RecordKind.LOGIN_CUTOFF, logins).map(time -> new RevokeTokensResponse(time, others,
-        accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(), null, jwtsRefusedUntil));
+        isProject
+            ? warningAboutOldNodes("of this project's jobs")
+            : accounts.warningAboutOlderTokens(issuer.definition()).stream().toList(),
+        null, jwtsRefusedUntil));
   }
 
   private Instant refuseEarlierJwts(Call call, TrustedIssuer issuer, List<IssuerScopedName> logins) throws Exception {

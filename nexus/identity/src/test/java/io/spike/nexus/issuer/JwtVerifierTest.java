@@ -88,18 +88,16 @@ class JwtVerifierTest {
   }
 
   @Test
-  void kubernetesTokenCanExpireAtWarnAfter() throws Exception {
+  void kubernetesTokenExpiresAtWarnAfter() throws Exception {
     long expired = NOW.minus(JwtVerifier.CLOCK_SKEW).getEpochSecond();
-    requireValid(warnAfter(expired));
-    issuer.expireAtWarnAfter(true);
-    requireValid(claims("pod"));
-    requireValid(warnAfter(expired + 1));
-    assertThatThrownBy(() -> requireValid(warnAfter(expired))).hasMessageContaining("has expired");
-    assertThatThrownBy(() -> requireValid(warnAfter("soon"))).hasMessageContaining("is not a time");
+    JwtVerifier.requireBeforeWarnAfter(new JwtClaims(Map.of()), NOW);
+    requireBeforeWarnAfter(expired + 1);
+    assertThatThrownBy(() -> requireBeforeWarnAfter(expired)).hasMessageContaining("has expired");
+    assertThatThrownBy(() -> requireBeforeWarnAfter("soon")).hasMessageContaining("is not a time");
   }
 
-  private static JWTClaimsSet.Builder warnAfter(Object time) {
-    return claims("pod").claim("kubernetes.io", Map.of("warnafter", time));
+  private static void requireBeforeWarnAfter(Object time) throws InvalidJwtException {
+    JwtVerifier.requireBeforeWarnAfter(new JwtClaims(Map.of("kubernetes.io", Map.of("warnafter", time))), NOW);
   }
 
   private void requireValid(JWTClaimsSet.Builder claims) throws InvalidJwtException {

@@ -3,6 +3,7 @@ package io.spike.nexus.incident;
 import io.spike.api.access.EscapedIds;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.inspect.exposure.Exposure;
+import io.spike.nexus.issuer.CiService;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding;
@@ -68,7 +69,10 @@ final class ActivitySearch {
     Set<String> subjects = new HashSet<>();
     for (Trail trail : trails) {
       switch (trail.who()) {
-        case Trail.Login(String login) -> subjects.add(IndexedRecord.subjectOf(login));
+        case Trail.Login(String login) -> {
+          subjects.add(IndexedRecord.subjectOf(login));
+          ids.addAll(idsOfJobs(login));
+        }
         case Trail.AnyIssuer(String subject) -> subjects.add(subject);
         case Trail.Identity(String id) -> ids.add(id);
         case Trail.ThroughIssuer _ -> identities().stream().map(IndexedRecord::access).filter(trail::matches)
@@ -89,6 +93,16 @@ final class ActivitySearch {
         .forEach(trail -> noteCredential(trail, record)));
     searchSegments(trails, visitor);
     return found.values();
+  }
+
+  /** The index has only whole subjects, and any ID of the issuer may be one that a project's jobs share with others. */
+  private List<String> idsOfJobs(String login) {
+    String subject = IndexedRecord.subjectOf(login);
+    String issuer = login.substring(0, login.indexOf(':') + 1);
+    return !CiService.isProjectPath(subject) && CiService.projectOf(subject).isEmpty()
+        ? List.of()
+        : identities().stream().map(IndexedRecord::access).filter(access -> access.login().startsWith(issuer))
+            .map(AccessRecord::actor).toList();
   }
 
   private void add(Trail trail, SecretUseSummary uses, Map<List<Object>, Activity> found) {

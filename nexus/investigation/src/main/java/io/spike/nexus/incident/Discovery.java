@@ -1,20 +1,17 @@
 package io.spike.nexus.incident;
 
-import io.spike.api.access.EscapedIds;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
-import io.spike.store.audit.AccessRecord;
+import io.spike.nexus.issuer.CiService;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
-import io.spike.store.index.IndexedRecord;
 import io.spike.store.secret.Secret;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,8 +37,9 @@ final class Discovery {
   }
 
   /** Repeats until no credential leads to another. */
-  void findActivity() {
+  void findActivity(List<IssuerScopedName> loginsOfSubject) {
     addNamedItems();
+    loginsOfSubject.forEach(login -> addLogin(login.toString()));
     addUncoveredLogins();
     Set<Trail> followed = new HashSet<>();
     StoredCredentials inValues = new StoredCredentials(scan);
@@ -86,7 +84,8 @@ final class Discovery {
     Opening opening = scan.opening();
     switch (opening.type()) {
       case LOGIN -> Stream.of(opening.name()).filter(this::isInScope).forEach(this::addLogin);
-      case ADDRESS -> addLoginsOf(opening.name());
+      case ADDRESS ->
+        addPossibleLogins(opening.name(), activity.identities().stream().map(record -> record.access().login()));
       case PATH -> addLeakedVersions(opening);
       case SPIFFE_ID, VALUE -> {
       }
@@ -128,34 +127,27 @@ final class Discovery {
     }
   }
 
-  private void addLoginsOf(String address) {
-    List<String> recorded = activity.identities().stream().map(record -> record.access().login()).toList();
-    addPossibleLogins(address, recorded.stream());
-    new PersonLogins(scan).loginsOfAccount(address, recorded.stream()).forEach(login -> addLogin(login.toString()));
-    activity.identities().stream().map(IndexedRecord::access).filter(access -> hasAddressInId(access, address))
-        .forEach(access -> addLogin(access.login()));
-  }
-
-  /** Where a login's subject is an opaque ID, only the SPIFFE ID has the address. */
-  static boolean hasAddressInId(AccessRecord access, String address) {
-    return !access.login().isEmpty() && address.contains("@")
-        && (EscapedIds.toReadable(access.actor()) + "/").toLowerCase(Locale.ROOT)
-            .contains("/" + address.toLowerCase(Locale.ROOT) + "/");
-  }
-
   private void addLoginsSeen() {
     // A closed incident has the logins of its period, and a SPIFFE ID that is still in use gets new ones.
     boolean hasEnded = suspects.trails().stream().filter(Trail::isDirect).anyMatch(trail -> trail.until() < scan.now());
     Opening opening = scan.opening();
     if (opening.type() != SubjectType.SPIFFE_ID || !hasEnded || incident.items(Kind.LOGIN, Kind.SVID).isEmpty()) {
       activity.credentialsSeen().stream()
-          .filter(seen -> opening.type() != SubjectType.SPIFFE_ID || seen.getFirst().equals(opening.name()))
-          .map(List::getLast).filter(login -> !login.isEmpty()).sorted().forEach(this::addLogin);
+          .filter(seen -> opening.type() != SubjectType.SPIFFE_ID || Subjects.idsOf(opening).contains(seen.getFirst()))
+          .map(List::getLast).filter(login -> !login.isEmpty() && !isJobOfListedProject(login)).sorted()
+          .forEach(this::addLogin);
     }
     if (opening.type() == SubjectType.SPIFFE_ID && (incident.items(Kind.LOGIN).isEmpty()
         || activity.credentialsSeen().contains(List.of(opening.name(), "")))) {
       incident.add(Item.newFinding(Kind.SVID, opening.name()).addOrigin(Finding.DIRECT));
     }
+  }
+
+  /** One item stands for all branches. */
+  private boolean isJobOfListedProject(String login) {
+    String issuer = login.substring(0, login.indexOf(':') + 1);
+    return CiService.namesOf(login.substring(issuer.length())).stream().skip(1)
+        .anyMatch(name -> incident.item(Item.newFinding(Kind.LOGIN, issuer + name).id()).isPresent());
   }
 
   /** The versions that were readable in the period, which ends at the opening unless it has an end. */

@@ -45,7 +45,8 @@ final class GapSearch {
   }
 
   /** @param unreachableNodes those that could not commit their pending records */
-  void search(ActivitySearch activity, List<String> unreachableNodes) {
+  void search(ActivitySearch activity, List<AuditGap> subjectGaps, List<String> unreachableNodes) {
+    subjectGaps.forEach(this::add);
     if (scan.opening().type().isIdentity()) {
       findInRecords(activity, unreachableNodes);
       findInIdentity(activity);

@@ -11,6 +11,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.query.ActorFilter;
 import io.spike.nexus.log.LogReader;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
@@ -127,7 +128,9 @@ public final class IncidentDebt {
           .runAsNode(
               (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(closed, depth));
     }
-    return scanner.viewAll(scope, incident -> isAbout(incident, request), viewer, depth,
+    ActorFilter actor = services.trail()
+        .runAsNode((indexReader, view) -> ActorFilter.of(request.actor(), services.callers(), viewer, view, indexReader));
+    return scanner.viewAll(scope, incident -> isAbout(incident, actor, request), viewer, depth,
         scans -> DebtReview.of(scans, names, scope == null));
   }
 
@@ -135,10 +138,11 @@ public final class IncidentDebt {
     return request.actor().isEmpty() && request.login().isEmpty();
   }
 
-  private static boolean isAbout(StoredIncident incident, SecretUsesRequest request) {
+  private static boolean isAbout(StoredIncident incident, ActorFilter actor, SecretUsesRequest request) {
     if (!request.actor().isEmpty()) {
-      return incident.opening.name().equals(request.actor()) || incident.items().stream().anyMatch(
-          item -> item.finding.origins().contains(Finding.DIRECT) && item.finding.actor().equals(request.actor()));
+      return actor.selects(incident.opening.name(), incident.opening.name()) || incident.items().stream()
+          .anyMatch(item -> item.finding.origins().contains(Finding.DIRECT)
+              && actor.selects(item.finding.actor(), item.kind() == Kind.LOGIN ? item.finding.name() : ""));
     }
     String pattern = request.login().toLowerCase(Locale.ROOT);
     return Stream

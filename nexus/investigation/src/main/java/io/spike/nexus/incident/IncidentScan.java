@@ -1,5 +1,6 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.AuditGap;
 import io.spike.api.Incident;
 import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentItem;
@@ -80,9 +81,12 @@ final class IncidentScan {
 
     ScanContext scan = contexts.get();
     ActivitySearch activity = new ActivitySearch(scan, depth == Depth.COMPLETE);
+    List<AuditGap> subjectGaps = List.of();
     if (depth.compareTo(Depth.RECORDS) >= 0) {
+      ScannedSubject subject = ScannedSubject.of(scan, view);
+      subjectGaps = subject.gaps();
       new Discovery(scan, suspects, new ItemAssessor(scan, suspects, evidence, new GapSearch(scan)), activity)
-          .findActivity();
+          .findActivity(subject.logins());
       authors.set(suspects.authors());
       scan = contexts.get();
     }
@@ -96,7 +100,7 @@ final class IncidentScan {
       discovery.findCopies();
     }
     if (depth == Depth.COMPLETE) {
-      gaps.search(activity, request.unreachableNodes);
+      gaps.search(activity, subjectGaps, request.unreachableNodes);
     }
     ScanRows rows = ScanRows.of(scan, assessor, request);
     return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows, depth),

@@ -5,7 +5,7 @@ import io.spike.identity.Roles;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.checkpoint.CheckpointWaiter;
 import io.spike.nexus.inspect.access.AccessRules;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
@@ -30,6 +30,7 @@ public final class IncidentServices implements AutoCloseable {
 
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(5);
 
+  public final SubjectLookup subjects;
   public final Incidents incidents;
   public final LeakIncidents leaks;
   public final IncidentReports reports;
@@ -54,13 +55,13 @@ public final class IncidentServices implements AutoCloseable {
     EventStore store = node.store();
     Authorizer authorizer = rules.authorizer();
     ScanContext.Services services = new ScanContext.Services(store, trail, exposure, node.metadata(), issuers,
-        tokens, authorizer, node.clock(), node.name());
+        rules.callers(), tokens, authorizer, node.clock(), node.name());
     journalFlush = new SharedFlush(flushJournals);
     IncidentScanner scanner = new IncidentScanner(services,
         new FindingsWriter(store, node.writer(), new Caller(node.id(), "this node scanned", ""), hasRoom),
         journalFlush);
-    incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs,
-        new AuditSubjectLookup(trail, rules));
+    subjects = new SubjectLookup(trail, rules, node.reader(), journalFlush::await);
+    incidents = new Incidents(services, node.reader(), node.writer(), scanner, jobs, subjects);
     leaks = new LeakIncidents(services, incidents, scanner, jobs, journalFlush);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);

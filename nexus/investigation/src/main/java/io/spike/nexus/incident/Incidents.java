@@ -19,7 +19,7 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.nexus.inspect.query.AuditCoverage;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
@@ -54,7 +54,7 @@ public final class Incidents {
   private static final Pattern ID = Pattern.compile("(?:([^/]+)/)?([1-9][0-9]{0,8})");
 
   private final ScanContext.Services services;
-  private final AuditSubjectLookup auditSubjects;
+  private final SubjectLookup lookup;
   private final EventStore store;
   private final LogReader reader;
   private final RecordUpdater updater;
@@ -65,8 +65,8 @@ public final class Incidents {
   private final ScanJobs jobs;
 
   Incidents(ScanContext.Services services, LogReader reader, LogWriter writer, IncidentScanner scanner, ScanJobs jobs,
-      AuditSubjectLookup auditSubjects) {
-    this.auditSubjects = auditSubjects;
+      SubjectLookup lookup) {
+    this.lookup = lookup;
     this.services = services;
     this.store = services.store();
     this.reader = reader;
@@ -83,14 +83,15 @@ public final class Incidents {
     Opening opening = parseSubject(call, request, tenant);
     return open(call, tenant, opening, request.reason(), id -> {
       Opening other = records.opening(id);
-      return subjects.isSameSubject(opening, other) && other.since() == opening.since()
+      return subjects.isSameSubject(opening, other) && Subjects.idsOf(other).containsAll(Subjects.idsOf(opening))
+          && other.since() == opening.since()
           && other.until() == opening.until() && isStillCollecting(id);
     });
   }
 
   private Opening parseSubject(Call call, OpenIncidentRequest request, int tenant) throws Exception {
     Opening opening = subjects.parse(request, names.tenantName(tenant),
-        text -> auditSubjects.resolve(call, text).value());
+        text -> lookup.find(call, text));
     // With the prefix "*:", the caller has said that the word is a name.
     if (opening.type() == SubjectType.ADDRESS && opening.name().equals(request.subject().strip())) {
       new SubjectGuard(services, scanner).requireName(opening.name(), tenant == 0 ? null : tenant);
@@ -125,16 +126,16 @@ public final class Incidents {
     }).value().id();
   }
 
-  /** The same for a SPIFFE ID. */
-  String openForBlock(Call call, SpiffeId blocked, String chosen, boolean wasBlocked) throws Exception {
-    Opening opening = new Opening(SubjectType.SPIFFE_ID, blocked.toString(), 0, 0, 0, 0);
-    Predicate<IncidentId> isEnough = id -> subjects.isSameSubject(opening, records.opening(id))
+  /** The same for the SPIFFE IDs of one subject. */
+  String openForBlock(Call call, List<SpiffeId> blocked, String chosen, boolean wasBlocked) throws Exception {
+    Opening opening = Subjects.ofIds(blocked, 0, 0);
+    Predicate<IncidentId> isEnough = id -> Subjects.idsOf(records.opening(id)).containsAll(Subjects.idsOf(opening))
         && (wasBlocked || isStillCollecting(id));
     if (!chosen.isEmpty() && isEnough.test(require(call, chosen))) {
       return chosen;
     }
     return open(call, requireTenant(call, ""), opening, "the SPIFFE ID was blocked",
-        id -> records.opening(id).equals(opening) && isEnough.test(id)).value().id();
+        id -> records.opening(id).since() == 0 && records.opening(id).until() == 0 && isEnough.test(id)).value().id();
   }
 
   /** Whether a new leak of the same subject would show up in it. That of a path is a moment. */
@@ -197,10 +198,16 @@ public final class Incidents {
     IncidentId id = records.id(tenant, 0);
     String job = ScanJobs.idOf(request.after());
     return respond(call, job,
-        jobs.poll(call.principal(), job, List.of(id, opening), false, IncidentScanner.Outcome.class,
+        jobs.poll(call.principal(), job, List.of(id, withoutFindings(opening), Subjects.idsOf(opening)), false, IncidentScanner.Outcome.class,
             () -> new IncidentScanner.Outcome(
                 scanner.view(() -> new StoredIncident(id, opening), call.principal(), IncidentScan.Depth.COMPLETE),
                 Optional.empty())));
+  }
+
+  /** Findings are not equal to their copies. */
+  private static Opening withoutFindings(Opening opening) {
+    return new Opening(opening.type(), opening.name(), opening.entry(), opening.pathLength(), opening.since(),
+        opening.until());
   }
 
   public Result<IncidentResponse> get(Call call, IncidentRequest request) throws Exception {
@@ -332,10 +339,10 @@ public final class Incidents {
 
   /** The same for a SPIFFE ID, among the incidents that cover all tenants. */
   List<String> incidentsAbout(Call call, SpiffeId unblocked) throws Exception {
-    Opening opening = new Opening(SubjectType.SPIFFE_ID, unblocked.toString(), 0, 0, 0, 0);
+    long item = Item.newFinding(Kind.SVID, unblocked.toString()).id();
     return records.listStoredIn(requireTenant(call, "")).stream()
-        .filter(id -> subjects.isSameSubject(opening, records.opening(id))
-            && records.load(id).items(Kind.SVID).stream().allMatch(item -> item.decision().isEmpty()))
+        .filter(id -> Subjects.idsOf(records.opening(id)).contains(unblocked.toString())
+            && records.load(id).item(item).flatMap(Item::decision).isEmpty())
         .map(IncidentId::toString).toList();
   }
 

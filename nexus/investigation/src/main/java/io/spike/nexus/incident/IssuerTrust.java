@@ -27,6 +27,7 @@ final class IssuerTrust {
           Map.entry("clientSecret", Issuer::clientSecret),
           Map.entry("defaultRole", Issuer::defaultRole),
           Map.entry("expireAtWarnAfter", Issuer::expireAtWarnAfter),
+          Map.entry("ignoreWarnAfter", Issuer::ignoreWarnAfter),
           Map.entry("allowMissingIss", Issuer::allowMissingIss)));
 
   private IssuerTrust() {}

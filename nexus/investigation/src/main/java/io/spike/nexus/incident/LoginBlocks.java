@@ -5,18 +5,24 @@ import io.spike.api.BlockLoginResponse;
 import io.spike.api.Issuer;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.issuer.Issuers;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Blocks and unblocks logins, and keeps their incidents in step. Thread-safe. */
-public record LoginBlocks(Issuers issuers, IssuerHistory history, Incidents incidents) {
+public record LoginBlocks(Issuers issuers, IssuerHistory history, SubjectLookup subjects, Incidents incidents) {
 
   /** The block succeeds even if its incident cannot be stored. */
   public Result<BlockLoginResponse> block(Call call, BlockLoginRequest request) throws Exception {
     IssuerScopedName login = loginOf(request);
+    if (subjects.requireLogin(call, login).hasLogin(call.principal().login())) {
+      throw Failure.badRequest("you cannot block your own login; have another administrator do that, or end your"
+          + " sessions with 'spike auth revoke-tokens'");
+    }
     Result<BlockLoginResponse> blocked = issuers.setBlocked(call, request, true);
     // A block that changes nothing writes no entry.
     BlockIncident incident = BlockIncident.open(call, "login", login.toString(),

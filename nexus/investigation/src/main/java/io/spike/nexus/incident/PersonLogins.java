@@ -25,7 +25,8 @@ record PersonLogins(ScanContext scan) {
         .flatMap(login -> IssuerScopedName.parse(login).stream())
         .filter(login -> login.name().equalsIgnoreCase(address))
         .map(login -> new IssuerScopedName(login.tenant(), login.issuer(), address)).distinct().toList();
-    List<Issuer> issuers = issuers().stream().filter(IssuerHistory::hasPersonalSubjects).toList();
+    List<Issuer> issuers = issuers().stream().filter(IssuerHistory::hasPersonalSubjects)
+        .filter(issuer -> address.contains("@") || !issuer.subjectClaim().equals("email")).toList();
     Set<List<String>> providers = Stream
         .concat(issuers.stream().filter(issuer -> issuer.tenant().equals(scan.incident().id.tenantName())),
             known.stream().flatMap(this::definitionsOf))
@@ -38,21 +39,6 @@ record PersonLogins(ScanContext scan) {
   /** Includes the key source, because a tenant's pilot can pair any {@code iss} with its own keys. */
   private static Stream<List<String>> providersOf(Issuer issuer) {
     return KeySourceIds.of(issuer).stream().map(source -> List.of(issuer.issuer(), source));
-  }
-
-  /**
-   * The logins of the address's account under other subjects, such as an opaque {@code sub}, at the issuers that have been
-   * used. Records cannot narrow that further, because they show only the newest login of a shared SPIFFE ID.
-   */
-  List<IssuerScopedName> loginsOfAccount(String address, Stream<String> recordedLogins) {
-    Set<String> used = recordedLogins.flatMap(login -> IssuerScopedName.parse(login).stream())
-        .map(IssuerScopedName::qualifiedIssuer).collect(Collectors.toSet());
-    List<Issuer> issuers = issuers();
-    return issuers.stream().filter(other -> used.contains(loginAt(other, "").qualifiedIssuer()))
-        .flatMap(other -> issuers.stream().filter(IssuerHistory::hasPersonalSubjects)
-            .flatMap(issuer -> scan.issuers().blocks().subjectsOfAccount(issuer, address, other).stream())
-            .map(subject -> loginAt(other, subject)))
-        .distinct().toList();
   }
 
   /** The logins that this one's block no longer covers, because its issuer was changed or deleted. */

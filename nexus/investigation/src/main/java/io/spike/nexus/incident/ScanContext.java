@@ -8,6 +8,7 @@ import io.spike.nexus.inspect.exposure.ExposedValues;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
@@ -39,7 +40,8 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
 
   /** The services that outlive a scan. */
   record Services(EventStore store, AuditTrail trail, ExposureReports exposure, MetadataReader metadata,
-      IssuerHistory issuers, Tokens tokens, Authorizer authorizer, InstantSource clock, String nodeName) {}
+      IssuerHistory issuers, KnownCallers callers, Tokens tokens, Authorizer authorizer, InstantSource clock,
+      String nodeName) {}
 
   EventStore store() {
     return services.store;

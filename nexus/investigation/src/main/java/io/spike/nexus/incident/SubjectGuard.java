@@ -2,6 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.IssuerHistory;
+import io.spike.nexus.subject.SubjectResolver;
 import io.spike.store.index.IndexedRecord;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +48,7 @@ record SubjectGuard(ScanContext.Services services, IncidentScanner scanner) {
     String subject = word.toLowerCase(Locale.ROOT);
     Predicate<IndexedRecord> namesSubject = record -> !record.access().login().isEmpty()
         && (IndexedRecord.subjectOf(record.access().login()).equals(subject)
-            || Discovery.hasAddressInId(record.access(), subject));
+            || SubjectResolver.hasAddress(record.access().actor(), subject));
     return services.trail().runAsNode((indexReader, _) -> {
       AtomicBoolean isActive = new AtomicBoolean();
       indexReader.forEachActivity(tenant, Set.of(), Set.of(subject),

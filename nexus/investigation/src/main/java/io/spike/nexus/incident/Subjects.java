@@ -1,21 +1,22 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.OpenIncidentRequest;
-import io.spike.api.ResolveSubjectRequest;
-import io.spike.api.ResolveSubjectResponse;
-import io.spike.api.access.EscapedIds;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.subject.ResolvedSubject;
+import io.spike.nexus.subject.SubjectName;
 import io.spike.store.EventStore;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.incident.IncidentChange.SubjectType;
-import io.spike.store.index.IndexedRecord;
 import io.spike.store.secret.Secret;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts between the subject that a person types and the one that an incident stores. Thread-safe. */
 record Subjects(EventStore store, EntryNames names) {
@@ -23,9 +24,9 @@ record Subjects(EventStore store, EntryNames names) {
   private static final String ALL_SECRETS = "/";
   private static final int MAX_LENGTH = 2048;
 
-  /** Finds the login or SPIFFE ID of a service account or a login role. */
+  /** Finds what the name of an identity stands for. */
   interface Resolver {
-    ResolveSubjectResponse resolve(String subject) throws Exception;
+    SubjectLookup.Found find(String subject) throws Exception;
   }
 
   /** @param tenant the incident's tenant; empty if it covers all */
@@ -39,25 +40,12 @@ record Subjects(EventStore store, EntryNames names) {
     if (since < 0 || until < 0 || (until != 0 && until <= since)) {
       throw Failure.badRequest("the period must start after 1970, and before it ends");
     }
-    if (text.regionMatches(true, 0, "spiffe:", 0, "spiffe:".length())) {
-      return new Opening(SubjectType.SPIFFE_ID, parseId(text), 0, 0, since, until);
-    }
     Optional<IssuerScopedName> login = IssuerScopedName.parse(text);
-    Optional<String> path = login.filter(each -> hasIssuer(each, tenant)).isPresent()
+    Optional<String> path = text.startsWith("spiffe://") || login.filter(each -> hasIssuer(each, tenant)).isPresent()
         ? Optional.empty()
         : findPath(text, tenant);
     if (path.isPresent()) {
       return ofPath(path.get(), since, until);
-    }
-    if (ResolveSubjectRequest.hasKeyword(text)
-        && login
-            .filter(
-                each -> hasIssuer(each, tenant) || hasIssuer(new IssuerScopedName(tenant, each.issuer(), ""), tenant))
-            .isEmpty()) {
-      ResolveSubjectResponse resolved = resolver.resolve(text);
-      return parse(
-          new OpenIncidentRequest(resolved.actor() + resolved.login(), "", request.since(), request.until(), "", ""),
-          tenant, resolver);
     }
     String name = text.startsWith("*:") ? text.substring(2) : text;
     if (name.contains("*")) {
@@ -71,33 +59,51 @@ record Subjects(EventStore store, EntryNames names) {
           + " is at or under this path; check its spelling, write a login as ISSUER:SUBJECT, or, for a leaked"
           + " value, run 'spike incident open --value -'");
     }
-    return new Opening(SubjectType.LOGIN, recordedLogin(qualify(login.get(), tenant).toString(), resolver), 0, 0, since,
-        until);
+    // In a tenant's incident, a login without a tenant means its own issuer, if it has one of that name.
+    IssuerScopedName own = new IssuerScopedName(tenant, login.get().issuer(), login.get().name());
+    boolean isOwn = !tenant.isEmpty() && login.get().tenant().isEmpty() && hasIssuer(own, tenant);
+    return ofIdentity(resolver.find(isOwn ? own.toString() : text), tenant, since, until);
   }
 
-  /** An issuer can record a person under another name than the address. */
-  private static String recordedLogin(String login, Resolver resolver) throws Exception {
-    String recorded;
-    try {
-      recorded = login.matches("[^:]+:[^:]+[@/][^:]+") ? resolver.resolve(login).login() : login;
-    } catch (Failure _) {
-      // A lagging audit index must not delay a block. The scan reports a login that no record names.
-      return login;
+  private Opening ofIdentity(SubjectLookup.Found found, String tenant, long since, long until) throws Failure {
+    ResolvedSubject subject = found.subject();
+    if (found.name() instanceof SubjectName.AtAnyIssuer(String name)) {
+      return new Opening(SubjectType.ADDRESS, name, 0, 0, since, until, itemsOf(subject.ids()));
     }
-    if (recorded.contains("*")) {
-      throw Failure.badRequest(
-          "a repository has several logins; name one of them or their SPIFFE ID, as 'spike audit query --actor " + login
-              + "' shows them");
+    if (subject.logins().isEmpty()) {
+      return ofIds(subject.ids(), since, until);
     }
-    return IndexedRecord.subjectOf(recorded).equals(IndexedRecord.subjectOf(login)) ? login : recorded;
+    IssuerScopedName login = subject.logins().getFirst().name();
+    if (!hasIssuer(login, tenant)) {
+      throw Failure.notFound("there never was such an issuer, or its tenant is sealed or outside this incident; see"
+          + " 'spike auth issuer list', and write a tenant's login as tenants/TENANT/ISSUER:SUBJECT");
+    }
+    if (!subject.obstacle().isEmpty()) {
+      throw Failure.badRequest(subject.obstacle());
+    }
+    // Each scan resolves the first login again, which does not lead to another account with the same address.
+    return new Opening(SubjectType.LOGIN, login.toString(), 0, 0, since, until,
+        subject.logins().stream().skip(1)
+            .filter(each -> !each.isCovered() && each.name().qualifiedIssuer().equals(login.qualifiedIssuer()))
+            .map(each -> Item.newFinding(Finding.Kind.LOGIN, each.name().toString()).addOrigin(Finding.DIRECT))
+            .toList());
   }
 
-  private static String parseId(String text) throws Failure {
-    try {
-      return SpiffeId.parse(EscapedIds.fromReadable(text)).toString();
-    } catch (IllegalArgumentException e) {
-      throw Failure.badRequest("invalid SPIFFE ID: " + e.getMessage());
-    }
+  /** About the first ID, with an item for each if there are several. */
+  static Opening ofIds(List<SpiffeId> ids, long since, long until) {
+    return new Opening(SubjectType.SPIFFE_ID, ids.getFirst().toString(), 0, 0, since, until,
+        ids.size() == 1 ? List.of() : itemsOf(ids));
+  }
+
+  private static List<Finding> itemsOf(List<SpiffeId> ids) {
+    return ids.stream().map(id -> Item.newFinding(Finding.Kind.SVID, id.toString()).addOrigin(Finding.DIRECT)).toList();
+  }
+
+  /** The SPIFFE IDs that are an incident's subject. */
+  static List<String> idsOf(Opening opening) {
+    return Stream.concat(Stream.of(opening.name()).filter(_ -> opening.type() == SubjectType.SPIFFE_ID),
+        opening.findings().stream().filter(each -> each.kind() == Finding.Kind.SVID).map(Finding::name)).distinct()
+        .toList();
   }
 
   private static String requireName(String name) throws Failure {
@@ -112,20 +118,6 @@ record Subjects(EventStore store, EntryNames names) {
     return (tenant.isEmpty() || login.tenant().isEmpty() || login.tenant().equals(tenant))
         && store.tenants().number(login.tenant()).filter(names::hasKeys)
             .filter(number -> store.issuers().head(number, login.issuer()).lastSequence() != 0).isPresent();
-  }
-
-  /** In a tenant's incident, a login without a tenant means its own issuer, unless only the system tenant has that one. */
-  private IssuerScopedName qualify(IssuerScopedName login, String tenant) throws Failure {
-    requireName(login.name());
-    IssuerScopedName own = new IssuerScopedName(tenant, login.issuer(), login.name());
-    if (login.tenant().isEmpty() && hasIssuer(own, tenant)) {
-      return own;
-    }
-    if (!hasIssuer(login, tenant)) {
-      throw Failure.notFound("there never was such an issuer, or its tenant is sealed or outside this incident; see"
-          + " 'spike auth issuer list', and write a tenant's login as tenants/TENANT/ISSUER:SUBJECT");
-    }
-    return login;
   }
 
   /** The path of a secret, or of a folder with a slash at its end. */

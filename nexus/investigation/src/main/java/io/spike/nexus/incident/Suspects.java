@@ -26,13 +26,13 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
   List<Trail.Who> subject() {
     Opening opening = incident.opening;
     Stream<Trail.Login> logins = incident.items(Kind.LOGIN).stream().map(item -> new Trail.Login(item.finding.name()));
-    return switch (opening.type()) {
+    List<Trail.Who> byLogin = switch (opening.type()) {
       case LOGIN -> Stream.<Trail.Who>concat(Stream.of(new Trail.Login(opening.name())), logins).distinct().toList();
       case ADDRESS -> Stream.<Trail.Who>concat(Stream.of(new Trail.AnyIssuer(opening.name().toLowerCase(Locale.ROOT))),
           logins.filter(each -> !IndexedRecord.subjectOf(each.login()).equalsIgnoreCase(opening.name()))).toList();
-      case SPIFFE_ID -> List.of(new Trail.Identity(opening.name()));
-      case PATH, VALUE -> List.of();
+      case SPIFFE_ID, PATH, VALUE -> List.of();
     };
+    return Stream.<Trail.Who>concat(byLogin.stream(), Subjects.idsOf(opening).stream().map(Trail.Identity::new)).toList();
   }
 
   /** The subject's own requests, and those of the credentials that it created or found. */

@@ -5,26 +5,46 @@ import io.spike.api.BlockIdResponse;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.block.IdBlocks;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.SubjectLookup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Blocks and unblocks SPIFFE IDs, and keeps their incidents in step. Thread-safe. */
-public record TrackedIdBlocks(IdBlocks blocks, Incidents incidents) {
-
+public record TrackedIdBlocks(IdBlocks blocks, SubjectLookup subjects, Incidents incidents) {
   public Result<BlockIdResponse> block(Call call, BlockIdRequest request) throws Exception {
-    SpiffeId id = blocks.parse(request.id());
-    Result<Boolean> changed = blocks.block(call, id);
-    BlockIncident incident = BlockIncident.open(call, "ID", id.toString(),
-        () -> incidents.openForBlock(call, id, request.incident(), !changed.value()));
-    return changed.map(_ -> new BlockIdResponse(id.toString(),
-        Stream.concat(blocks.limitsOfBlock(id).stream(), incident.warnings().stream()).toList(), incident.id(), null));
+    List<SpiffeId> all = resolve(call, request);
+    // A person's certificate for the root key must not keep the others from being blocked.
+    List<SpiffeId> ids = all.stream().filter(id -> all.size() == 1 || blocks.canBlock(id)).toList();
+    Result<Boolean> changed = blocks.block(call, ids);
+    BlockIncident incident = BlockIncident.open(call, "ID", request.id(),
+        () -> incidents.openForBlock(call, all, request.incident(), !changed.value()));
+    return changed.map(_ -> respond(ids, Stream
+        .concat(all.stream().flatMap(id -> blocks.limitsOfBlock(id).stream()).distinct(), incident.warnings().stream())
+        .toList(), incident.id()));
   }
 
   public Result<BlockIdResponse> unblock(Call call, BlockIdRequest request) throws Exception {
-    SpiffeId id = blocks.parse(request.id());
-    Result<Boolean> changed = blocks.unblock(call, id);
-    List<String> warnings = BlockIncident.warningsAfterUnblock("ID", id.toString(), incidents.incidentsAbout(call, id));
-    return changed.map(_ -> new BlockIdResponse(id.toString(), warnings, "", null));
+    Result<List<SpiffeId>> unblocked = blocks.unblock(call, resolve(call, request));
+    List<String> warnings = new ArrayList<>();
+    for (SpiffeId id : unblocked.value()) {
+      warnings.addAll(BlockIncident.warningsAfterUnblock("ID", id.toString(), incidents.incidentsAbout(call, id)));
+    }
+    return unblocked.map(ids -> respond(ids, warnings, ""));
+  }
+
+  private List<SpiffeId> resolve(Call call, BlockIdRequest request) throws Exception {
+    List<SpiffeId> ids = subjects.find(call, request.id()).subject().ids();
+    if (ids.isEmpty()) {
+      throw Failure.badRequest("name one exact SPIFFE ID, or a certificate's holder as person:NAME or workload:NAME");
+    }
+    return ids;
+  }
+
+  private static BlockIdResponse respond(List<SpiffeId> ids, List<String> warnings, String incident) {
+    return new BlockIdResponse(ids.getFirst().toString(), warnings, incident, null,
+        ids.stream().skip(1).map(SpiffeId::toString).toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.nexus.incident;
 
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.incident.Finding;
@@ -18,7 +19,7 @@ record Trail(long origin, Who who, long since, long until) {
 
   sealed interface Who {}
 
-  /** Case is ignored, as by a block. */
+  /** As for a block, case is ignored, and a CI project stands for its jobs. */
   record Login(String login) implements Who {}
 
   /** A subject at any issuer, in lower case. */
@@ -37,7 +38,7 @@ record Trail(long origin, Who who, long since, long until) {
 
   static boolean matches(Who who, String actor, String presenter, String login) {
     return switch (who) {
-      case Login(String each) -> each.equalsIgnoreCase(login);
+      case Login(String each) -> !login.isEmpty() && CiService.covers(each, login);
       case AnyIssuer(String subject) -> !login.isEmpty() && IndexedRecord.subjectOf(login).equals(subject);
       case Identity(String id) -> id.equals(actor) || id.equals(presenter);
       case ThroughIssuer through ->

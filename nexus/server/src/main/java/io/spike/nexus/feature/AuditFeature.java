@@ -61,7 +61,7 @@ public final class AuditFeature {
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader, node.checkpoints())));
     routes.addAll(
-        AuditTrailRoutes.of(trail, incidents.debt,
+        AuditTrailRoutes.of(trail, rules.callers(), incidents.debt,
             new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(

@@ -13,7 +13,8 @@ import io.spike.nexus.auth.Logins;
 import io.spike.nexus.auth.LoopbackLogins;
 import io.spike.nexus.block.IdBlocks;
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.incident.Incidents;
+import io.spike.nexus.grant.GrantInheritance;
+import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.incident.LoginBlocks;
 import io.spike.nexus.issuer.AccountDirectory;
 import io.spike.nexus.issuer.GroupDirectory;
@@ -56,8 +57,6 @@ public final class AuthFeature {
   public AuthFeature(NodeContext node, SvidSource identity) {
     NexusConfig.Logins config = node.config().logins();
     registry = new IssuerRegistry(node.store(), node.config().roles(), node.clock());
-    issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
-        new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL), node.clock());
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     revocations = new TokenRevocations(node.store(), node.reader(), node.writer(), registry, node.config().roles(),
         node.clock());
@@ -67,6 +66,9 @@ public final class AuthFeature {
     RoleDirectory roles = new RoleDirectory(node.store(), node.writer(), registry, node.clock(), node.id());
     AccountDirectory accounts = new AccountDirectory(node.store(), node.writer(), registry);
     callers = new KnownCallers(registry, groups, roles, accounts, node.config().roles(), node.clock());
+    issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
+        new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL),
+        new GrantInheritance(node.store(), callers), node.clock());
     secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
     logins = new Logins(registry, tokens, groups, accounts,
         roles, secretIds, node.reader(), node.clock());
@@ -78,12 +80,13 @@ public final class AuthFeature {
   }
 
   /** Lite mode (cipher API only) has no port for clients without a certificate, and so no login. */
-  public List<SpikeRoute<?>> routes(Incidents incidents) {
+  public List<SpikeRoute<?>> routes(IncidentServices incidents) {
     return lite
         ? List.of()
         : Stream
-            .of(IssuerRoutes.of(issuers, new LoginBlocks(issuers, history, incidents)), SecretIdRoutes.of(secretIds),
-                TokenRoutes.of(revocations), IdBlockRoutes.of(idBlocks, incidents, revocations),
+            .of(IssuerRoutes.of(issuers, new LoginBlocks(issuers, history, incidents.subjects, incidents.incidents)),
+                SecretIdRoutes.of(secretIds),
+                TokenRoutes.of(revocations, incidents.subjects), IdBlockRoutes.of(idBlocks, incidents, revocations),
                 SessionRoutes.of(logins, tokens, codeFlow))
             .flatMap(List::stream)
             .toList();

@@ -10,7 +10,6 @@ import io.spike.nexus.grant.Grants;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessExplainer;
 import io.spike.nexus.inspect.access.AccessRules;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
@@ -45,7 +44,7 @@ public final class PolicyFeature {
         ? List.of()
         : Stream.of(PolicyRoutes.of(policies), PolicyCheckRoutes.of(checks, explainer),
             AccessRoutes.of(grants, new AccessLists(trail, rules, incidents::flushJournals),
-                new AuditSubjectLookup(trail, rules)))
+                incidents.subjects))
             .flatMap(List::stream)
             .toList();
   }

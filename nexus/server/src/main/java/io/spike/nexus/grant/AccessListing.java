@@ -264,7 +264,9 @@ final class AccessListing {
   }
 
   private List<AccessHolder> holdersOf(Reaching reaching, List<Principal> known) {
-    Predicate<SubjectIdentity> hasAccess = identity -> matcher
+    // A policy for one ID does not give access to everything that logs in with a role that can yield it.
+    boolean isForOneId = Literals.findExact(reaching.policy.text().spiffeIdPattern()).isPresent();
+    Predicate<SubjectIdentity> hasAccess = identity -> (!isForOneId || identity.ids().isSingle()) && matcher
         .byPolicy(List.of(identity), reaching.policy, reaching.part)
         .filter(match -> match.state().equals(AccessEntry.ACTIVE)).isPresent();
     return holders(reaching.part.tenant(), matching(reaching, known), hasAccess,

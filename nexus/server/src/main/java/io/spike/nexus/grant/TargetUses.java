@@ -2,6 +2,7 @@ package io.spike.nexus.grant;
 
 import io.spike.api.ListAccessResponse;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
@@ -83,7 +84,8 @@ final class TargetUses {
   private static boolean isAttributedTo(SubjectName subject, IndexedRecord use) {
     return subject instanceof SubjectName.Group(IssuerScopedName group)
         ? use.access().policy().startsWith("policy " + GrantPolicy.nameOf(group.toGrantee(), GrantTarget.root("")))
-        : subject.isSpelledBy(use.access().login(), String::equalsIgnoreCase);
+        : subject.isSpelledBy(use.access().login(),
+            (name, login) -> name.equalsIgnoreCase(login) || CiService.covers(name, login));
   }
 
   private static Instant timeOf(IndexedRecord use) {

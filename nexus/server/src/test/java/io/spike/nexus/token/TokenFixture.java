@@ -111,7 +111,7 @@ public final class TokenFixture implements AutoCloseable {
 
   public Logins newLogins() {
     Issuers issuers = new Issuers(store, new Tenants(store, reader, writer, false), reader, writer, registry,
-        new IssuerRules(ROLES, DEFAULT_TTL, Tokens.MAX_TTL), this::now);
+        new IssuerRules(ROLES, DEFAULT_TTL, Tokens.MAX_TTL), (_, _, _) -> {}, this::now);
     return new Logins(registry, tokens, new GroupDirectory(store, writer, registry),
         new AccountDirectory(store, writer, registry),
         new RoleDirectory(store, writer, registry, this::now, "spiffe://spike.ist/spike/nexus"),

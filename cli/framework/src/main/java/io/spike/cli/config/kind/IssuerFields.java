@@ -32,7 +32,7 @@ public final class IssuerFields {
       .optional(FieldType.TEXT, "issuer").optional(FieldType.TEXT_LIST, "audiences")
       .optional(FieldType.TEXT, "discoveryUrl", "jwksUrl", "keys", "caBundle").optional(CLAIMS, "boundClaims")
       .optional(FieldType.TEXT, "subjectClaim", "clientId", SECRET, SECRET_FILE, SECRET_VARIABLE)
-      .optional(FieldType.TOGGLE, "clientSecretPublic", "expireAtWarnAfter", "allowMissingIss")
+      .optional(FieldType.TOGGLE, "clientSecretPublic", "expireAtWarnAfter", "ignoreWarnAfter", "allowMissingIss")
       .optional(FieldType.TEXT, "defaultRole")
       .optional(FieldType.TEXT_LIST, "scopes").optional(new FieldType.ListOf(ROLE, true), "roles");
 

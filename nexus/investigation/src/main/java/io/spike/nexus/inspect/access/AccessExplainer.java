@@ -21,6 +21,7 @@ import io.spike.nexus.subject.RecordedLogins;
 import io.spike.nexus.subject.SubjectIdentities;
 import io.spike.nexus.subject.SubjectIdentity;
 import io.spike.nexus.subject.SubjectName;
+import io.spike.nexus.subject.SubjectResolver;
 import io.spike.nexus.subject.VisibleIssuers;
 import io.spike.store.EventStore;
 import io.spike.store.policy.ActivePolicy;
@@ -63,19 +64,25 @@ public final class AccessExplainer {
       AccessEvaluator evaluator = rules.evaluator(call, view);
       VisibleIssuers issuers = rules.issuers(call, view);
       SubjectName name = issuers.parse(subject);
-      List<SubjectIdentity> identities = name instanceof SubjectName.Id
-          ? List.of()
-          : new SubjectIdentities(issuers, new RecordedLogins(view, indexReader)).of(name,
-              List.of(TenantPath.tenantOfPrefix(path)));
-      List<Option> options = name instanceof SubjectName.Id(SpiffeId id)
-          ? rules.identities(call, view, indexReader).optionsOf(id)
-          : optionsOf(identities);
+      RecordedLogins recorded = new RecordedLogins(view, indexReader);
+      List<SpiffeId> ids = switch (name) {
+        case SubjectName.Id(SpiffeId id) -> List.of(id);
+        case SubjectName.Holder holder -> new SubjectResolver(issuers, recorded).usedIdsOf(holder);
+        default -> List.of();
+      };
+      List<SubjectIdentity> identities = ids.isEmpty()
+          ? new SubjectIdentities(issuers, recorded).of(name, List.of(TenantPath.tenantOfPrefix(path)))
+          : List.of();
+      List<List<Option>> byId = ids.isEmpty()
+          ? List.of(optionsOf(identities))
+          : ids.stream().map(rules.identities(call, view, indexReader)::optionsOf).toList();
+      List<Option> options = byId.stream().flatMap(List::stream).toList();
       List<Outcome> outcomes = options.stream()
           .map(option -> new Outcome(option, option.rejection().isEmpty()
               ? evaluator.decide(option.principal(), requests)
               : Verdict.denied(option.rejection())))
           .toList();
-      List<Option> decisive = CredentialFinder.decisive(options);
+      List<Option> decisive = byId.stream().flatMap(each -> CredentialFinder.decisive(each).stream()).toList();
       Outcome best = outcomes.stream().filter(outcome -> decisive.contains(outcome.credential))
           .max(Comparator.comparing((Outcome outcome) -> outcome.verdict.isGranted())
               .thenComparing(outcome -> outcome.credential.rejection().isEmpty()))

@@ -6,6 +6,7 @@ import io.spike.api.Position;
 import io.spike.api.RoleGrant;
 import io.spike.api.WhoCanAnswer;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.access.AccessEvaluator.Verdict;
@@ -61,7 +62,10 @@ public final class WhoCanReport {
             .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(),
                 verdict.rule() + limitation(permission, verdict),
                 verdict.policy().map(policy -> new Position(epoch, policy.sequence())).orElse(NO_POSITION),
-                identity.lastSeen())));
+                identity.lastSeen(),
+                identity.principals().stream().filter(principal -> !principal.login().isEmpty()
+                    && !principal.login().endsWith(":") && evaluator.decide(principal, requests).isGranted())
+                    .map(Principal::login).findFirst().orElse(""))));
       }
       RoleGrantFinder finder = rules.roles(call, view);
       List<RoleIds> roles = finder.rolesFor(path);

@@ -15,6 +15,7 @@ import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.AllowingPolicyFinder;
 import io.spike.nexus.inspect.access.KnownIdentities;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
+import io.spike.nexus.inspect.query.ActorFilter;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
@@ -70,6 +71,7 @@ final class ExposurePage {
   final CopyExposure copies;
   final OtherExposures others = new OtherExposures();
 
+  private final ActorFilter actor;
   private final EventStore store;
   private final AuditTrail trail;
   private final KnownCallers callers;
@@ -84,7 +86,8 @@ final class ExposurePage {
   private Map<String, List<SecretUseSummary>> prefetchedUses = Map.of();
 
   ExposurePage(Sources sources, Principal viewer, @Nullable Integer tenant, ReadView view, SecretUsesRequest request,
-      IndexReader indexReader, boolean isFirst) {
+      IndexReader indexReader, boolean isFirst) throws Failure {
+    this.actor = ActorFilter.of(request.actor(), sources.rules.callers(), viewer, view, indexReader);
     this.store = sources.rules.store();
     this.trail = sources.trail;
     this.callers = sources.rules.callers();
@@ -122,7 +125,7 @@ final class ExposurePage {
 
   /** Selects every outcome, because a batch with an error status can have returned plaintext. */
   private AuditFilter requestedRecords() {
-    return range.withOutcome("").byActor(request.actor()).onPath(request.path())
+    return actor.applyTo(range).withOutcome("").onPath(request.path())
         .byLogin(request.login().isEmpty() ? null : loginsMatching(request.login()));
   }
 
@@ -154,16 +157,16 @@ final class ExposurePage {
   }
 
   boolean isByRequestedActor(SecretUseSummary use) {
-    return request.actor().isEmpty() || use.identity().equals(request.actor());
+    return actor.selects(use.identity(), use.newestRecord().access().login());
   }
 
   /** Adds the copies that were followed, and their gaps. */
   SecretUsesAnswer toResponse(List<SecretUse> direct, String next, List<AuditGap> directGaps) {
     List<SecretUse> uses = Stream.concat(direct.stream(), copies.rows().stream().map(this::describeCopy)).toList();
-    List<AuditGap> gaps = new ArrayList<>(directGaps);
+    List<AuditGap> gaps = new ArrayList<>(actor.withGaps(directGaps));
     gaps.addAll(copies.gaps());
     if (uses.isEmpty() && !request.actor().isEmpty() && request.after().isEmpty()) {
-      UnknownIdentity.findGap(store, indexReader, tenant, request.actor()).ifPresent(gaps::add);
+      UnknownIdentity.findGap(store, indexReader, tenant, actor, request.actor()).ifPresent(gaps::add);
     }
     if (uses.isEmpty() && !request.login().isEmpty() && request.after().isEmpty()) {
       UnknownIdentity.findGapForLogin(store, indexReader, tenant, request.login()).ifPresent(gaps::add);
@@ -202,7 +205,7 @@ final class ExposurePage {
 
   /** Empty if the caller can no longer authenticate as it did. */
   Optional<KnownCallers.RecordedCaller> callerOf(SecretUseSummary use) {
-    String login = use.byPresenter() ? "" : use.newestRecord().access().login();
+    String login = loginOf(use);
     return callersByLogin.computeIfAbsent(List.of(use.identity(), login), _ -> KnownIdentities.parseId(use.identity())
         .map(id -> callers.ofRecord(id, login, store.state().sequence()))
         .filter(KnownCallers.RecordedCaller::canAuthenticate));
@@ -227,10 +230,10 @@ final class ExposurePage {
   }
 
   /** The worst state among all versions that an actor exported from the tenant at {@code pathPrefix}. */
-  private State worstExportedState(String pathPrefix, String actor) {
+  private State worstExportedState(String pathPrefix, String exporter) {
     Set<State> states = EnumSet.of(State.GONE);
     store.secrets().hasMatchingPath(pathPrefix, path -> {
-      exposure.checkVersions(path, versions(exports.of(path, actor::equals))).values()
+      exposure.checkVersions(path, versions(exports.of(path, exporter::equals))).values()
           .forEach(each -> states.add(each.state()));
       return states.contains(State.CURRENT);
     });
@@ -266,7 +269,8 @@ final class ExposurePage {
         exposed.state(),
         callerOf(use).filter(caller -> mayRead(caller.principal(),
             isTenantExport(use) ? TenantRestore.representativePath(path) : path)).isPresent(),
-        reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()));
+        reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()), "",
+        loginOf(use));
   }
 
   /** The state is always current, because no change in the cluster takes a plaintext back. */
@@ -278,7 +282,11 @@ final class ExposurePage {
         Clocks.instant(use.newestRecord().position().time()), newest.policy(),
         policyFinder.findPolicy(use.newestRecord()).map(this::position).orElse(NO_POSITION), State.CURRENT,
         callerOf(use).filter(caller -> access.isGranted(caller.principal(), repeated)).isPresent(), null,
-        use.tokenOwner());
+        use.tokenOwner(), null, "", loginOf(use));
+  }
+
+  private static String loginOf(SecretUseSummary use) {
+    return use.byPresenter() ? "" : use.newestRecord().access().login();
   }
 
   /** Ignores case, as a block does. */

@@ -1,7 +1,9 @@
 package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.AuditGap;
+import io.spike.nexus.inspect.query.ActorFilter;
 import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
@@ -20,27 +22,31 @@ final class UnknownIdentity {
   private UnknownIdentity() {}
 
   /** Searches all times, in one tenant or, for null, in all. */
-  static Optional<AuditGap> findGap(EventStore store, IndexReader indexReader, @Nullable Integer tenant, String id) {
-    return isKnown(store, indexReader, tenant, id, null) ? Optional.empty() : gap(store, tenant, id, "actor");
+  static Optional<AuditGap> findGap(EventStore store, IndexReader indexReader, @Nullable Integer tenant,
+      ActorFilter actor, String name) {
+    boolean hasLogins = actor.subject() != null && !actor.subject().logins().isEmpty();
+    return isKnown(store, indexReader, tenant, actor.applyTo(AuditFilter.ALL))
+        ? Optional.empty()
+        : gap(store, tenant, name, hasLogins ? "login" : "actor");
   }
 
   /** The same for a login pattern. */
   static Optional<AuditGap> findGapForLogin(EventStore store, IndexReader indexReader, @Nullable Integer tenant,
       String login) {
-    return isKnown(store, indexReader, tenant, "", ExposurePage.loginsMatching(login))
+    return isKnown(store, indexReader, tenant, AuditFilter.ALL.byLogin(ExposurePage.loginsMatching(login)))
         ? Optional.empty()
         : gap(store, tenant, login, "login");
   }
 
-  private static boolean isKnown(EventStore store, IndexReader indexReader, @Nullable Integer tenant, String id,
-      @Nullable Predicate<String> logins) {
+  private static boolean isKnown(EventStore store, IndexReader indexReader, @Nullable Integer tenant,
+      AuditFilter filter) {
     List<IndexedRecord> found = new ArrayList<>();
-    indexReader.scan(AuditFilter.ALL.inTenant(tenant).byActor(id).byLogin(logins), null, MAX_RECORDS,
-        record -> !found.add(record));
+    indexReader.scan(filter.inTenant(tenant), null, MAX_RECORDS, record -> !found.add(record));
+    Predicate<AccessRecord> caller = filter.caller();
     // The summary remembers identities whose records are removed.
     return !found.isEmpty() || (tenant == null ? store.state().tenants().keySet() : Set.of(tenant)).stream()
-        .flatMap(each -> indexReader.newestRecordPerCredential(each, id).stream())
-        .anyMatch(record -> logins == null || logins.test(record.access().login()));
+        .flatMap(each -> indexReader.newestRecordPerCredential(each, filter.actor()).stream())
+        .anyMatch(record -> caller == null || caller.test(record.access()));
   }
 
   private static Optional<AuditGap> gap(EventStore store, @Nullable Integer tenant, String name, String field) {

@@ -59,7 +59,7 @@ public final class AuditCoverage {
   List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader) {
     boolean filtersOnDetails = Stream
         .of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
-        .anyMatch(detail -> !detail.isEmpty()) || filter.login() != null;
+        .anyMatch(detail -> !detail.isEmpty()) || filter.caller() != null;
     return gaps(filter, indexReader, filtersOnDetails && !filter.operation().startsWith("denial"));
   }
 

@@ -84,6 +84,9 @@ public final class AuditQueryValidator {
   }
 
   private static @Nullable String actorError(String actor) {
+    if (ActorFilter.isSubject(actor)) {
+      return actor.length() > MAX_LOGIN_PATTERN ? "actor must be at most " + MAX_LOGIN_PATTERN + " characters" : null;
+    }
     try {
       if (!actor.isEmpty()) {
         SpiffeId.parse(actor);

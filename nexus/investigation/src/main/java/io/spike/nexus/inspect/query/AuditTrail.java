@@ -14,6 +14,7 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.ReadView;
@@ -161,15 +162,18 @@ public final class AuditTrail {
   }
 
   /** Returns a page of matching records, or their count. */
-  public Result<AuditPage> query(Call call, AuditQuery query) throws Exception {
+  public Result<AuditPage> query(Call call, AuditQuery query, KnownCallers callers) throws Exception {
     return run(call, (indexReader, view) -> {
-      AuditFilter filter = filter(visibleTenant(call, query.tenant()), query);
+      ActorFilter actor = ActorFilter.of(query.actor(), callers, call.principal(), view, indexReader);
+      AuditFilter filter = actor.applyTo(filter(visibleTenant(call, query.tenant()), query));
       requireKnownNode(query.node(), indexReader);
       Caller caller = call.permissions().authorize(view.state());
       Predicate<AccessRecord> isHidden = record -> query.hideOwnLookups() && OwnLookups.includes(caller, record);
-      return query.groupBy().isEmpty()
+      AuditPage page = query.groupBy().isEmpty()
           ? page(indexReader, filter, isHidden, query, view.state())
           : count(indexReader, filter, isHidden, query);
+      return new AuditPage(page.records(), page.groups(), page.next(), page.first(), page.last(), null,
+          actor.withGaps(page.gaps()), page.login());
     });
   }
 
@@ -199,7 +203,7 @@ public final class AuditTrail {
   }
 
   private static AuditFilter filter(@Nullable Integer tenant, AuditQuery query) {
-    return AuditFilter.ALL.inTenant(tenant).byActor(query.actor()).onPath(query.path()).underPrefix(query.prefix())
+    return AuditFilter.ALL.inTenant(tenant).onPath(query.path()).underPrefix(query.prefix())
         .withOperation(query.operation()).withOutcome(query.outcome()).withPolicy(query.policy())
         .withRequest(query.request()).onNode(query.node()).since(nanos(query.since())).until(nanos(query.until()))
         .from(query.from()).to(query.to())

@@ -5,7 +5,7 @@ import static io.spike.nexus.api.spike.SpikeRoute.route;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.grant.AccessLists;
 import io.spike.nexus.grant.Grants;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.store.policy.ReservedPaths;
 import java.util.List;
 
@@ -14,13 +14,13 @@ public final class AccessRoutes {
 
   private AccessRoutes() {}
 
-  public static List<SpikeRoute<?>> of(Grants grants, AccessLists lists, AuditSubjectLookup subjects) {
+  public static List<SpikeRoute<?>> of(Grants grants, AccessLists lists, SubjectLookup subjects) {
     return List.of(
         route(PolicyEndpoints.GRANT_ACCESS, grants::grant).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.PREVIEW_GRANT, grants::preview).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.REVOKE_ACCESS, grants::revoke).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.LIST_ACCESS, lists::list).authorizedOn(ReservedPaths.ACL)
             .auditedAs(request -> request.path().isEmpty() ? ReservedPaths.ACL : request.path()),
-        route(PolicyEndpoints.RESOLVE_SUBJECT, (call, request) -> subjects.resolve(call, request.subject())));
+        route(PolicyEndpoints.RESOLVE_SUBJECT, (call, request) -> subjects.describe(call, request.subject())));
   }
 }

@@ -15,6 +15,7 @@ import io.spike.nexus.inspect.access.UnusedItemReport;
 import io.spike.nexus.inspect.access.WhoCanReport;
 import io.spike.nexus.inspect.query.AuditQueryValidator;
 import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.RecordRetention;
@@ -55,13 +56,14 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, IncidentDebt uses, WhoCanReport whoCan,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, KnownCallers callers, IncidentDebt uses, WhoCanReport whoCan,
       UnusedItemReport unused,
       TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(
-        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::auditSubject)
+        route(AuditEndpoints.AUDIT_QUERY, (call, query) -> trail.query(call, query, callers))
+            .auditedAs(AuditTrailRoutes::auditSubject)
             .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_USES, uses::find)
             .auditedAs(request -> auditSubject(Routes.AUDIT_USES, request.path(),

@@ -4,8 +4,7 @@ import io.spike.api.BlockIdRequest;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.nexus.block.IdBlocks;
-import io.spike.nexus.call.Failure;
-import io.spike.nexus.incident.Incidents;
+import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.incident.TrackedIdBlocks;
 import io.spike.nexus.token.TokenRevocations;
 import java.util.List;
@@ -17,15 +16,10 @@ public final class IdBlockRoutes {
   private IdBlockRoutes() {}
 
   /** A block is audited under the same path as a revocation of the ID's tokens, so its tenant's auditors see it. */
-  public static List<SpikeRoute<?>> of(IdBlocks blocks, Incidents incidents, TokenRevocations revocations) {
-    TrackedIdBlocks tracked = new TrackedIdBlocks(blocks, incidents);
-    Function<BlockIdRequest, String> resource = request -> {
-      try {
-        return revocations.resource(blocks.parse(request.id()));
-      } catch (Failure _) {
-        return Routes.BLOCKED_IDS;
-      }
-    };
+  public static List<SpikeRoute<?>> of(IdBlocks blocks, IncidentServices incidents, TokenRevocations revocations) {
+    TrackedIdBlocks tracked = new TrackedIdBlocks(blocks, incidents.subjects, incidents.incidents);
+    Function<BlockIdRequest, String> resource = request -> blocks.findId(request.id()).map(revocations::resource)
+        .orElse(Routes.BLOCKED_IDS);
     return List.of(
         SpikeRoute.route(AuthEndpoints.BLOCK_ID, tracked::block).authorizedOn(resource),
         SpikeRoute.route(AuthEndpoints.UNBLOCK_ID, tracked::unblock).authorizedOn(resource),

@@ -19,7 +19,6 @@ import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes for managing the external JWT and OIDC issuers that are trusted for login. */
@@ -35,12 +34,12 @@ public final class IssuerRoutes {
             (call, request) -> put(issuers, call, request))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
             (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
-                .map(run -> response(issuers, List.of(run.issuer()), run.changes(), run.warnings())))),
+                .map(run -> response(issuers, List.of(run.issuer()), run.changes())))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> issuers.get(call, request.tenant(), request.name())
-                .map(issuer -> response(issuers, List.of(issuer), null, List.of())))),
+                .map(issuer -> response(issuers, List.of(issuer), null)))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
-            .map(all -> response(issuers, all, null, List.of())))).validatedBy(
+            .map(all -> response(issuers, all, null)))).validatedBy(
                 request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
@@ -48,9 +47,8 @@ public final class IssuerRoutes {
   }
 
   private static Result<IssuersAnswer> put(Issuers issuers, Call call, PutIssuerRequest request) throws Exception {
-    Result<Issuer> written = issuers.put(call, request.issuer(), request.cas(), request.extendedSettings());
-    return written.map(
-        issuer -> response(issuers, List.of(issuer), null, issuers.warningsAboutWrite(written)));
+    return issuers.put(call, request.issuer(), request.cas(), request.extendedSettings())
+        .map(issuer -> response(issuers, List.of(issuer), null));
   }
 
   private static SpikeRoute<BlockLoginRequest> blockRoute(Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint,
@@ -83,10 +81,8 @@ public final class IssuerRoutes {
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes,
-      List<IssuerWarning> aboutChange) {
+  private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes) {
     List<IssuerWarning> warnings = found.stream().flatMap(issuer -> issuers.warnings(issuer).stream()).toList();
-    return new IssuersAnswer(found,
-        Stream.concat(aboutChange.stream(), warnings.stream()).toList(), changes, null);
+    return new IssuersAnswer(found, warnings, changes, null);
   }
 }

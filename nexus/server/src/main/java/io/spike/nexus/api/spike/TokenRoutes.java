@@ -6,6 +6,8 @@ import io.spike.api.RevokeTokensRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.token.TokenRevocations;
 import java.util.List;
@@ -17,15 +19,21 @@ public final class TokenRoutes {
 
   private TokenRoutes() {}
 
-  public static List<SpikeRoute<?>> of(TokenRevocations revocations) {
+  public static List<SpikeRoute<?>> of(TokenRevocations revocations, SubjectLookup subjects) {
     return List.of(route(AuthEndpoints.REVOKE_TOKENS,
         (call, request) -> request.spiffeId().isEmpty()
-            ? revocations.revoke(call, new IssuerScopedName(request.tenant(), request.issuer(), request.subject()),
-                request.refuseEarlierJwts())
+            ? revocations.revoke(call, requireLogin(call, request, subjects), request.refuseEarlierJwts())
             : revocations.revoke(call, SpiffeId.parse(request.spiffeId())))
         .authorizedOn(request -> parseId(request).map(revocations::resource)
             .orElseGet(() -> IssuerNames.resource(request.tenant(), request.issuer())))
         .validatedBy(TokenRoutes::validationError));
+  }
+
+  private static IssuerScopedName requireLogin(Call call, RevokeTokensRequest request, SubjectLookup subjects)
+      throws Exception {
+    IssuerScopedName login = new IssuerScopedName(request.tenant(), request.issuer(), request.subject());
+    subjects.requireLogin(call, login);
+    return login;
   }
 
   private static Optional<SpiffeId> parseId(RevokeTokensRequest request) {

@@ -1,0 +1,351 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.BlockLoginRequest;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.access.EscapedIds;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeException;
+import io.spike.testkit.InProcessCluster;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Crosses every kind of subject with every command that takes one, and checks each result by logging in and reading. */
+@SuppressWarnings("NullAway.Init")
+class SubjectsIT {
+  private static final String SHOP = "tenants/shop/";
+  private static final String PUBLIC = SHOP + "public";
+  private static final String ID = "spiffe://spike.ist/";
+
+  private static AccessFixture access;
+  private static List<Session> bystanders;
+
+  /** One way in which a subject authenticates. */
+  private record Credential(String idPath, Callable<Optional<Session>> logIn) {}
+
+  /** @param token empty for a certificate */
+  private record Session(String idPath, String token) {
+    boolean canRead(String path) {
+      return token.isEmpty()
+          ? access.nexus.shell(idPath).run("secret get " + path).exitCode() == ExitCode.OK
+          : access.canRead(token, path);
+    }
+  }
+
+  /** What the commands must do with a spelling. */
+  private enum Kind {
+    /** Every command works. */
+    IDENTITY,
+    /** The same, except that a grant cannot tell which issuer is meant. */
+    AT_SEVERAL_ISSUERS,
+    /** Only grants and the checks of access work. */
+    MANY
+  }
+
+  /** A grant must reach the first credential. */
+  private record Row(String subject, Kind kind, List<Credential> credentials) {
+    Row(String subject, Kind kind, Credential... credentials) {
+      this(subject, kind, List.of(credentials));
+    }
+
+    @Override
+    public String toString() {
+      return subject;
+    }
+  }
+
+  static Stream<Row> subjects() {
+    return Stream.of(
+        new Row("sso:lena@corp.test", Kind.IDENTITY, person("sso", "lena"), person("team", "lena"),
+            person("opaque", "lena")),
+        new Row("ann@corp.test", Kind.AT_SEVERAL_ISSUERS, person("sso", "ann"), person("team", "ann"),
+            person("opaque", "ann")),
+        new Row("tenants/shop/team:tom@corp.test", Kind.IDENTITY, person("team", "tom"), person("opaque", "tom")),
+        new Row("tenants/shop/opaque:u-olga", Kind.IDENTITY, person("opaque", "olga")),
+        new Row("github:acme/shop", Kind.IDENTITY, job("default", "shop", "acme/shop:ref:refs/heads/main"),
+            job("default", "shop", "acme@1/shop@2:environment:prod"),
+            job("release", "shop", "acme@1/shop@2:ref:refs/tags/v1")),
+        new Row("gitlab:acme/tools/cli", Kind.IDENTITY, pipeline("cli", "77", "main"), pipeline("cli", "77", "next")),
+        new Row("serviceaccount:web:shop", Kind.AT_SEVERAL_ISSUERS, pod("pods", "shop"), pod("mesh", "shop"),
+            certificate("ns/web/sa/shop")),
+        new Row("pods:serviceaccount:web:cart", Kind.IDENTITY, pod("pods", "cart")),
+        new Row("approle:web", Kind.IDENTITY, appRole("web", "apps/web")),
+        new Row("role:github:deploy", Kind.IDENTITY, job("deploy", "site", "acme/site:ref:refs/heads/main")),
+        new Row("person:bob", Kind.IDENTITY, certificate("person/bob"), certificate("spike/pilot/role/superuser/bob")),
+        new Row("workload:billing", Kind.IDENTITY, certificate("workload/billing"),
+            appRole("billing", "workload/billing")),
+        new Row(ID + "apps/batch", Kind.IDENTITY, appRole("batch", "apps/batch"), certificate("apps/batch")),
+        new Row("group:sso:pay", Kind.MANY, person("sso", "paul", "pay"), person("sso", "pia", "pay")),
+        new Row("role:gitlab:default", Kind.MANY, pipeline("one", "1", "main"), pipeline("two", "2", "main")));
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    access = new AccessFixture(data);
+    access.put(PUBLIC);
+    access.nexus.admin.audit().recording("shop", "strict");
+    access.apply(
+        access.issuer("name: sso, subjectClaim: email, roles: [{name: default, groupsClaim: groups,"
+            + " spiffeId: '/people/{sub|escape}'}]"),
+        access.issuer("name: team, tenant: shop, subjectClaim: email, roles: [{name: default,"
+            + " spiffeId: '/tenant/shop/team/{sub|escape}'}]"),
+        access.issuer("name: opaque, tenant: shop, boundClaims: {sub: ['u-*']}, roles: [{name: default,"
+            + " spiffeId: '/tenant/shop/opaque/{sub|escape}'}]"),
+        access.issuer("name: github, boundClaims: {repository_owner: [acme]}, roles: ["
+            + "{name: default, spiffeId: '/github/{repository_owner}/{repository|basename}'},"
+            + " {name: release, spiffeId: /release, boundClaims: {repository: [acme/shop, acme/other]}},"
+            + " {name: deploy, spiffeId: /deploy, boundClaims: {repository: [acme/site]}}]"),
+        access.issuer("name: gitlab, roles: [{name: default, spiffeId: '/gitlab/{project_id}'}]"),
+        access.issuer("name: pods, roles: [{name: default,"
+            + " spiffeId: '/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}'}]"),
+        access.issuer("name: mesh, boundClaims: {sub: ['system:*']}, roles: [{name: default, groupsClaim: groups,"
+            + " spiffeId: '/mesh/{sub|escape}'}]"),
+        "{kind: Issuer, name: approle, type: approle, roles: [" + Stream.of("apps/web", "apps/batch", "workload/billing")
+            .map(id -> "{name: %1$s, spiffeId: /%2$s, appRole: {roleId: role-%1$s}}".formatted(id.split("/", -1)[1], id))
+            .collect(Collectors.joining(", ")) + "]}");
+    bystanders = new ArrayList<>();
+    for (Credential credential : List.of(person("sso", "eve"), person("opaque", "eve"), certificate("person/eve"),
+        job("release", "other", "acme@1/other@3:ref:refs/tags/v1"), pod("pods", "other"))) {
+      allow(credential, PUBLIC);
+      bystanders.add(logIn(credential));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    access.close();
+  }
+
+  @ParameterizedTest
+  @MethodSource("subjects")
+  void noCommandUnderstatesAccessOrReads(Row row) throws Exception {
+    String who = row.subject;
+    String folder = SHOP + Integer.toHexString(who.hashCode()) + "/";
+    Map<String, Session> byPath = new LinkedHashMap<>();
+    for (Credential credential : row.credentials) {
+      String path = folder + "s" + byPath.size() + "-db";
+      access.run(0, "secret put " + path + " password=" + UUID.randomUUID());
+      allow(credential, path);
+      byPath.put(path, logIn(credential));
+    }
+    byPath.forEach((path, session) -> assertThat(session.canRead(path)).as(path).isTrue());
+    List<String> paths = List.copyOf(byPath.keySet());
+    InProcessCluster.await("the reads are recorded", () -> allRead(folder, paths));
+
+    checkGrant(row, folder + "granted", byPath.values().iterator().next());
+    for (String path : paths) {
+      Shell.Result revoked = run("access revoke " + who + " " + path);
+      assertThat(revoked.exitCode()).as("%s", revoked).isIn(ExitCode.CHANGES, ExitCode.INCOMPLETE);
+      Shell.Result why = run("why " + who + " " + path);
+      assertThat(row.kind == Kind.MANY || why.out().matches("(?s)(Allowed|.*may be allowed).*")).as("%s", why).isTrue();
+    }
+    assertThat(run("access revoke -f json " + who + " " + folder).out().replaceFirst("(?s).*\"reads\"", ""))
+        .contains(paths);
+    List<String> reports = List.of("audit query --operation secret --actor", "incident open --dry-run",
+        "incident open --dry-run --all-keys");
+    if (row.kind == Kind.MANY) {
+      for (String command : Stream.concat(reports.stream(), Stream.of("auth block", "auth revoke-tokens")).toList())
+        assertThat(access.run(ExitCode.USAGE, command + " " + who)).contains("has several");
+      return;
+    }
+    for (String report : reports)
+      assertThat(run(report + " " + who + " -f json").out()).as(report)
+          .contains(paths).doesNotContain(PUBLIC);
+
+    access.run(0, "auth revoke-tokens " + who);
+    byPath.forEach((path, session) -> assertThat(session.canRead(path)).as(path).isEqualTo(session.token.isEmpty()));
+    checkBlock(row, paths);
+  }
+
+  private static boolean allRead(String folder, List<String> paths) {
+    String out = access.nexus.shell().run("audit", "query", "--operation", "secret get", "--prefix", folder).out();
+    return paths.stream().allMatch(out::contains);
+  }
+
+  private static void checkGrant(Row row, String path, Session first) {
+    access.put(path);
+    String grant = "access grant " + row.subject + " " + path + " --as reader";
+    if (row.kind == Kind.AT_SEVERAL_ISSUERS && run(grant).exitCode() != ExitCode.OK) {
+      assertThat(access.run(ExitCode.USAGE, grant)).contains("several issuers admit");
+      return;
+    }
+    access.run(0, grant);
+    assertThat(first.canRead(path)).isTrue();
+    assertThat(bystanders).noneMatch(session -> session.canRead(path));
+    run("access revoke " + row.subject + " " + path);
+    assertThat(first.canRead(path)).isFalse();
+  }
+
+  private static void checkBlock(Row row, List<String> paths) throws Exception {
+    List<Session> sessions = new ArrayList<>();
+    for (Credential credential : row.credentials)
+      sessions.add(logIn(credential));
+    assertThat(access.run(0, "auth block " + row.subject)).contains(paths);
+    for (int i = 0; i < paths.size(); i++) {
+      String path = paths.get(i);
+      assertThat(sessions.get(i).canRead(path)).as(path).isFalse();
+      assertThat(row.credentials.get(i).logIn.call().filter(session -> session.canRead(path))).as(path).isEmpty();
+    }
+    assertThat(bystanders).allMatch(session -> session.canRead(PUBLIC));
+    assertThat(run("audit rotation-debt --actor " + row.subject).out()).contains(paths);
+
+    access.run(0, "auth unblock " + row.subject);
+    for (int i = 0; i < paths.size(); i++)
+      assertThat(logIn(row.credentials.get(i)).canRead(paths.get(i))).as(paths.get(i)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "sso:acme/shop", "sso:serviceaccount:web:shop", "sso:eve", "sso:*", "github:shop", "github:eve@corp.test",
+      "pods:web/shop", "approle:nobody", "role:github:nothing", "person:a/b"})
+  void nameOfNoLoginIsNeverReportedAsBlocked(String who) {
+    for (String command : List.of("auth block ", "auth revoke-tokens ", "incident open "))
+      assertThat(access.run(ExitCode.USAGE, command + who)).doesNotContain("is blocked", "are revoked");
+    assertThat(who.contains("*") || run("audit query --actor " + who).exitCode() != ExitCode.OK).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sso, sso:eve@corp.test", "sso, acme/shop", "sso, *", "pods, serviceaccount:web:other"})
+  void apiRefusesLoginThatIsSpelledForAnotherField(String issuer, String subject) {
+    assertThatThrownBy(() -> access.nexus.admin.call(AuthEndpoints.BLOCK, new BlockLoginRequest("", issuer, subject)))
+        .isInstanceOfSatisfying(SpikeException.class, e -> assertThat(e.kind()).isEqualTo(SpikeException.Kind.INVALID));
+  }
+
+  @Test
+  void accessThroughUnusedLoginOrOtherRoleIsNotRuledOut() throws Exception {
+    String path = SHOP + "unused";
+    access.put(path);
+    Credential idle = pod("mesh", "idle");
+    Credential job = job("default", "site", "acme/site:ref:refs/heads/main");
+    Credential lea = person("sso", "lea");
+    for (Credential credential : List.of(idle, job, lea))
+      allow(credential, path);
+    logIn(person("team", "lea"));
+
+    for (String who : List.of("serviceaccount:web:idle", "role:github:deploy", "tenants/shop/team:lea@corp.test"))
+      assertThat(run("access revoke " + who + " " + path).exitCode()).as(who).isIn(ExitCode.CHANGES,
+          ExitCode.INCOMPLETE);
+    assertThat(run("access list " + path + " -f json").out()).doesNotContain("role:sso:default", "role:github:default");
+    assertThat(logIn(idle).canRead(path)).isTrue();
+  }
+
+  @Test
+  void laterRoleOrIssuerCannotInheritGrant() throws Exception {
+    String path = SHOP + "inherited";
+    access.put(path);
+    logIn(person("sso", "gina"));
+    String roles = "{name: deploy, spiffeId: /later/deploy, boundClaims: {repository: [acme/%s]}}";
+    access.apply(access.issuer("name: later, roles: [" + roles.formatted("app") + "]"));
+    for (String who : List.of("sso:gina@corp.test", "role:later:deploy", "workload:gina"))
+      access.run(0, "access grant " + who + " " + path + " --as reader");
+    access.run(0, "access grant later:acme/app " + SHOP + "inherited/ --as reader");
+
+    for (String fields : List.of("name: second, roles: [{name: default, spiffeId: '/people/{sub|escape}'}]",
+        "name: second, roles: [{name: default, spiffeId: '/workload/{sub}'}]",
+        "name: later, roles: [" + roles.formatted("*") + "]",
+        "name: later, roles: [" + roles.formatted("app") + ", " + roles.formatted("app").replace("deploy,", "preview,")
+            .replace("/later/preview", "/later/deploy") + "]")) {
+      assertThat(AccessFixture.expect(ExitCode.USAGE, access.config("apply --yes", access.issuer(fields))))
+          .contains("could yield the SPIFFE ID of");
+    }
+    assertThat(access.tryLogIn("", "second", "default", Map.of("sub", "u-gina")).statusCode()).isNotEqualTo(200);
+
+    access.run(0, "auth role put sso long --spiffe-id /people/{sub|escape} --ttl 5m");
+    access.run(0, "auth role delete sso long --yes");
+    access.run(0, "access grant " + ID + "shared/app " + path + " --as reader");
+    access.run(0, "auth role put later shared --spiffe-id /shared/app --bound-claim repository=acme/shared");
+  }
+
+  @Test
+  void deletedPodsTokenEndsUnlessIssuerIgnoresWarnAfter() throws Exception {
+    Map<String, ?> stale = Map.of("sub", "system:serviceaccount:web:gone", "kubernetes.io", Map.of("namespace", "web",
+        "serviceaccount", Map.of("name", "gone"), "warnafter", Instant.now().minusSeconds(600).getEpochSecond()));
+    assertThat(access.tryLogIn("", "pods", "default", stale).body()).contains("has expired");
+    access.run(0, "auth issuer update pods --expiry-claim exp --yes");
+    access.logIn("", "pods", "default", stale);
+  }
+
+  private static Shell.Result run(String command) {
+    return access.nexus.shell().run(command);
+  }
+
+  /** With an ordinary policy, which no command can connect with the subject's name. */
+  private static void allow(Credential credential, String path) {
+    access.nexus.admin.putPolicy(new PutPolicyRequest(UUID.randomUUID().toString(),
+        "^" + (ID + credential.idPath).replace(".", "\\.") + "$", "^" + path + "$", List.of("read"),
+        OptionalLong.empty()));
+  }
+
+  private static Session logIn(Credential credential) throws Exception {
+    return credential.logIn.call().orElseThrow();
+  }
+
+  private static Credential certificate(String idPath) {
+    return new Credential(idPath, () -> Optional.of(new Session(idPath, "")));
+  }
+
+  private static Credential person(String issuer, String name, String... groups) {
+    boolean isSystem = issuer.equals("sso");
+    return jwt(isSystem ? "" : "shop", issuer, "default", (isSystem ? "people" : "tenant/shop/" + issuer) + "/u-" + name,
+        Map.of("sub", "u-" + name, "email", name + "@corp.test", "groups", List.of(groups)));
+  }
+
+  private static Credential job(String role, String repository, String subject) {
+    return jwt("", "github", role, role.equals("default") ? "github/acme/" + repository : role,
+        Map.of("sub", "repo:" + subject, "repository", "acme/" + repository, "repository_owner", "acme"));
+  }
+
+  private static Credential pipeline(String project, String number, String branch) {
+    return jwt("", "gitlab", "default", "gitlab/" + number,
+        Map.of("sub", "project_path:acme/tools/" + project + ":ref_type:branch:ref:" + branch, "project_id", number,
+            "project_path", "acme/tools/" + project));
+  }
+
+  private static Credential pod(String issuer, String account) {
+    String subject = "system:serviceaccount:web:" + account;
+    return jwt("", issuer, "default",
+        issuer.equals("pods") ? "ns/web/sa/" + account : "mesh/" + EscapedIds.escape(subject),
+        Map.of("sub", subject, "kubernetes.io", Map.of("namespace", "web", "serviceaccount", Map.of("name", account))));
+  }
+
+  private static Credential jwt(String tenant, String issuer, String role, String idPath, Map<String, ?> claims) {
+    return new Credential(idPath, () -> sessionOf(idPath, access.tryLogIn(tenant, issuer, role, claims)));
+  }
+
+  private static Credential appRole(String role, String idPath) {
+    return new Credential(idPath, () -> {
+      HttpResponse<String> created = access.nexus.sendVault("POST", "auth/approle/role/" + role + "/secret-id", "{}", "");
+      return created.statusCode() != 200
+          ? Optional.empty()
+          : sessionOf(idPath, access.send("", "", "POST auth/approle/login",
+              Map.of("role_id", "role-" + role, "secret_id", AccessFixture.field(created, "secret_id"))));
+    });
+  }
+
+  private static Optional<Session> sessionOf(String idPath, HttpResponse<String> login) {
+    return Optional.of(login).filter(response -> response.statusCode() == 200)
+        .map(response -> new Session(idPath, AccessFixture.field(response, "client_token")));
+  }
+}
