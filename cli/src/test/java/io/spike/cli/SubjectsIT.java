@@ -104,7 +104,7 @@ class SubjectsIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     access = new AccessFixture(data);
-    access.put(PUBLIC);
+    access.run(0, "secret put " + PUBLIC + " password=" + UUID.randomUUID());
     access.nexus.admin.audit().recording("shop", "strict");
     access.apply(
         access.issuer("name: sso, subjectClaim: email, roles: [{name: default, groupsClaim: groups,"
@@ -260,7 +260,7 @@ class SubjectsIT {
     access.apply(access.issuer("name: later, roles: [" + roles.formatted("app") + "]"));
     for (String who : List.of("sso:gina@corp.test", "role:later:deploy", "workload:gina"))
       access.run(0, "access grant " + who + " " + path + " --as reader");
-    access.run(0, "access grant later:acme/app " + SHOP + "inherited/ --as reader");
+    access.run(0, "access grant later:acme/app " + SHOP + "later/ --as reader");
 
     for (String fields : List.of("name: second, roles: [{name: default, spiffeId: '/people/{sub|escape}'}]",
         "name: second, roles: [{name: default, spiffeId: '/workload/{sub}'}]",

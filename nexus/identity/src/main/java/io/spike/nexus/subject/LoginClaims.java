@@ -64,6 +64,21 @@ record LoginClaims(IssuerView issuer, Map<String, String> values) {
     return issuer.isForPeople() || issuer.roles().stream().anyMatch(role -> role.dependsOn(EMAIL));
   }
 
+  /** Whether a subject of one issuer may also log in at another. One provider can serve both people and workloads. */
+  static boolean mayAlsoUse(IssuerView issuer, String name, IssuerView other) {
+    if (!issuer.sharesProviderWith(other)) {
+      return false;
+    }
+    if (isServiceAccount(name)) {
+      return mayHaveNamesLike(other, name);
+    }
+    if (isProject(issuer, name) || CiService.projectOf(name).isPresent()) {
+      return other.ciService().equals(issuer.ciService());
+    }
+    return other.isForPeople()
+        || (other.ciService().isEmpty() && !other.roles().stream().allMatch(LoginClaims::isForPods));
+  }
+
   private static boolean separatesByEmail(IssuerView issuer) {
     return issuer.roles().stream().anyMatch(role -> !role.isPrivileged() && role.separatesBy(EMAIL));
   }

@@ -3,7 +3,6 @@ package io.spike.nexus.subject;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
-import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.IssuerView;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.RoleView;
@@ -96,7 +95,7 @@ public final class SubjectIdentities {
       Predicate<IssuerView> selection) {
     LoginClaims known = LoginClaims.of(issuer, name).withOnlyAccount();
     return issuers.reaching(tenants).stream().filter(selection)
-        .filter(other -> issuer.sharesProviderWith(other) && isOfSameKind(issuer, name, other)).flatMap(other -> {
+        .filter(other -> LoginClaims.mayAlsoUse(issuer, name, other)).flatMap(other -> {
           List<String> names = LoginClaims.isProject(issuer, name) || LoginClaims.isServiceAccount(name)
               ? List.of(name)
               : issuer.subjectsAt(other, name);
@@ -111,18 +110,6 @@ public final class SubjectIdentities {
               ? found
               : found.map(identity -> identity.doubted("the subject may also log in at issuer " + other));
         });
-  }
-
-  /** One provider can serve both people and CI jobs. */
-  private static boolean isOfSameKind(IssuerView issuer, String name, IssuerView other) {
-    if (LoginClaims.isServiceAccount(name)) {
-      return LoginClaims.mayHaveNamesLike(other, name);
-    }
-    if (LoginClaims.isProject(issuer, name) || CiService.projectOf(name).isPresent()) {
-      return other.ciService().equals(issuer.ciService());
-    }
-    return other.isForPeople()
-        || (other.ciService().isEmpty() && !other.roles().stream().allMatch(LoginClaims::isForPods));
   }
 
   /** Everyone who logs in with a role. */

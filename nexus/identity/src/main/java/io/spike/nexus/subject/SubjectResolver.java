@@ -103,7 +103,8 @@ public record SubjectResolver(VisibleIssuers issuers, RecordedLogins recorded) {
   /** Where an issuer records another claim, the SPIFFE ID or another issuer of its provider can show the address. */
   private List<String> subjectsUnderOtherClaim(IssuerView issuer, String name) {
     Stream<String> ofAccount = issuers.reaching(List.of(issuer.tenant())).stream()
-        .filter(other -> !issuer.namesPeople() && other.namesPeople() && other.passesBlocksTo(issuer))
+        .filter(other -> !issuer.namesPeople() && other.namesPeople() && other.passesBlocksTo(issuer)
+            && LoginClaims.mayAlsoUse(other, name, issuer))
         .flatMap(other -> other.subjectsAt(issuer, name).stream());
     return Stream.concat(new LoginNames(issuer, recorded).subjectsById(name).stream(), ofAccount)
         .filter(subject -> !subject.equalsIgnoreCase(name)).distinct().toList();
@@ -126,14 +127,15 @@ public record SubjectResolver(VisibleIssuers issuers, RecordedLogins recorded) {
     }
     boolean isSystem = issuer.tenant().isEmpty();
     for (IssuerView other : issuers.reaching(isSystem ? issuers.tenants() : List.of(issuer.tenant()))) {
-      if ((isSystem || !other.tenant().isEmpty()) && issuer.sharesProviderWith(other)) {
+      if ((isSystem || !other.tenant().isEmpty()) && LoginClaims.mayAlsoUse(issuer, name, other)) {
         LoginNames there = new LoginNames(other, recorded);
         boolean inherits = !isProject && issuer.passesBlocksTo(other);
         // A tenant must not learn an address that has not logged in there. A shared ID's records show only its last subject.
         (isProject ? List.of(name) : issuer.subjectsAt(other, name)).stream()
             .filter(subject -> isProject
-                ? LoginClaims.isProject(other, name) && there.isAdmitted(name)
-                : there.isKnown(subject) || (inherits && !subject.contains("@") && there.hasOpaqueLogins()))
+                ? there.isAdmitted(name)
+                : there.isKnown(subject)
+                    || (inherits && !subject.contains("@") && there.isAdmitted(subject) && there.hasOpaqueLogins()))
             .forEach(subject -> found.add(other.qualify(subject), inherits && !issuers.isForeign(issuer)));
       }
     }
