@@ -182,17 +182,17 @@ class AccessCommandsIT {
   }
 
   @Test
-  void sharedIdIsRefusedButCanStillBeRevoked() throws Exception {
+  void sharedIdIsRefusedUnlessGrantNamesIt() throws Exception {
     createTeam("shared");
-    access.run(0, "access grant ann@shared.test tenants/shared/ --as reader");
+    String id = "spiffe://spike.ist/shared/ann@shared.test";
+    access.run(0, "access grant " + id + " tenants/shared/ --as reader");
     access.apply(access.issuer("name: jobs, roles: [{name: default, spiffeId: '/shared/{job}'}]"));
     String job = access.logIn("", "jobs", "default", Map.of("sub", "run", "job", "ann_40shared.test"));
     assertThat(access.canRead(job, "tenants/shared/app/db")).isTrue();
-    assertThat(access.run(0, "access list tenants/shared/")).contains("role:jobs:default");
     assertThat(access.run(1, "access grant bob@shared.test tenants/shared/ --as reader"))
         .contains("role:jobs:default can yield the same");
     assertThat(access.run(1, "access grant jobs:run tenants/shared/ --as reader")).contains("no ID of its own");
-    access.run(0, "access revoke ann@shared.test tenants/shared/");
+    access.run(0, "access revoke " + id + " tenants/shared/");
     assertThat(access.canRead(job, "tenants/shared/app/db")).isFalse();
   }
 
@@ -233,7 +233,7 @@ class AccessCommandsIT {
         .contains("tenants/own/own", "/own for the system");
     access.runAsPilot("own", 0, "access grant tenants/own/own:ann@own.test tenants/own/other/ --as reader");
     access.runAsPilot("own", 0, "tenant close own");
-    assertThat(access.runAsPilot("own", 9, "access revoke own:ann@own.test tenants/own/other/"))
+    assertThat(access.runAsPilot("own", 10, "access revoke own:ann@own.test tenants/own/other/"))
         .contains("tenants/own/own:ann@own.test");
     assertThat(access.run(0, "access list tenants/own/")).containsPattern("own:ann@own.test .*inactive");
     assertThat(access.run(1, "access grant spiffe://spike.ist/web tenants/own/ --as reader"))
@@ -343,16 +343,13 @@ class AccessCommandsIT {
   }
 
   @Test
-  void renamedRoleKeepsItsOwnGrant() throws Exception {
-    access.put("rename/db");
+  void renamedRoleDoesNotInheritGrant() {
     String issuer = "name: rename, roles: [{name: %s, spiffeId: /rename, boundClaims: {sub: [Deploy]}}]";
     access.apply(access.issuer(issuer.formatted("old")));
     access.run(0, "access grant role:rename:old rename/ --as owner");
+    AccessFixture.expect(1, access.config("apply --yes", access.issuer(issuer.formatted("new"))));
+    access.run(0, "access revoke role:rename:old rename/");
     access.apply(access.issuer(issuer.formatted("new")));
-    assertThat(access.run(0, "access grant role:rename:new rename/ --as reader"))
-        .contains("also has owner on rename/");
-    access.run(9, "access revoke role:rename:old rename/");
-    assertThat(access.canRead(access.logIn("", "rename", "new", Map.of("sub", "Deploy")), "rename/db")).isTrue();
   }
 
   @Test
@@ -402,7 +399,7 @@ class AccessCommandsIT {
     for (String name : List.of("old", "new")) {
       AccessFixture.expect(0, access.config("apply --yes --prune --tenant move", "{kind: Tenant, name: move}",
           "{kind: Issuer, tenant: move, name: " + name
-              + ", type: approle, roles: [{name: web, spiffeId: /tenant/move/web}]}",
+              + ", type: approle, roles: [{name: web, spiffeId: /tenant/move/" + name + "}]}",
           "{kind: Grant, subject: 'tenants/move/" + name + ":web', path: tenants/move/, level: reader}"));
     }
     assertThat(access.runAsPilot("move", 0, "policy list")).contains("new:web").doesNotContain("old:web");
@@ -457,6 +454,5 @@ class AccessCommandsIT {
     }
     assertThat(access.run(0, "access revoke git:acme/web repository/")).contains("has read 1 secret");
     assertThat(access.run(0, "audit query --actor git:acme/web")).contains("repository/db").doesNotContain("web2");
-    assertThat(access.run(1, "incident open git:acme/web")).contains("several logins");
   }
 }

@@ -75,7 +75,7 @@ class AuditIndexRebuildIT {
   private KnownCallers callers() throws Exception {
     EventStore store = cluster.leaderStore();
     IssuerRegistry issuers = new IssuerRegistry(store, cluster.roles, Instant::now);
-    LogWriter writer = new LogWriter(store, _ -> new CompletableFuture<>(), Instant::now);
+    LogWriter writer = new LogWriter(store, cluster.node(0).raft()::submit, Instant::now);
     return new KnownCallers(issuers, new GroupDirectory(store, writer, issuers),
         new RoleDirectory(store, writer, issuers, Instant::now, "spiffe://spike.ist/spike/nexus"),
         new AccountDirectory(store, writer, issuers), cluster.roles, Instant::now);
