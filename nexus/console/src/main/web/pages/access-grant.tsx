@@ -50,7 +50,9 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
             "A pod": <Example text="serviceaccount:shop:web" hint="namespace and service account" />,
             "A CI job": <Example text="github:acme/shop" hint="issuer, and GitHub or GitLab project; any branch" />,
             "A login role": <Example text="role:github:deploy" hint="everything that logs in with it" />,
-            "A workload": <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID; with a certificate, workload:shop" />,
+            "A workload": (
+              <Example text="spiffe://example.org/shop" hint="exact SPIFFE ID; with a certificate, workload:shop" />
+            ),
           }}
         />
       </div>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.BlockIdRequest;
+import io.spike.api.BlockLoginRequest;
 import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.LoginRequest;
 import io.spike.api.Position;
@@ -98,6 +99,7 @@ class PointInTimeRestoreIT {
     List.of("leaver", "needed", "narrowed").forEach(name -> putPolicy(nexus, name, "^tenants/acme/.*$"));
     List.of("widened", "moved").forEach(name -> putPolicy(nexus, name, "^tenants/acme/bound$"));
     nexus.callVault("POST", "sys/auth/retired", "{'type':'approle'}");
+    nexus.callVault("POST", "auth/retired/role/stolen", "{}");
     nexus.callVault("POST", "sys/auth/approle", "{'type':'approle'}");
     for (String role : List.of("blocked", "needed", "removed", "recreated", "revoked", "used", "cutoff", "logout")) {
       nexus.callVault("POST", ROLES + role, "{'role_id':'" + role + "','token_type':'service','secret_id_num_uses':"
@@ -133,6 +135,7 @@ class PointInTimeRestoreIT {
     putPolicy(nexus, "narrowed", "^tenants/acme/bound$");
     putPolicy(nexus, "widened", "^tenants/.*$");
     putPolicy(nexus, "moved", "^tenants/acme/db$");
+    nexus.admin.call(AuthEndpoints.BLOCK, new BlockLoginRequest("", "retired", "stolen"));
     nexus.callVault("DELETE", "sys/auth/retired", "");
     nexus.callVault("DELETE", ROLES + "removed", "");
     nexus.callVault("DELETE", ROLES + "recreated", "");
@@ -180,6 +183,8 @@ class PointInTimeRestoreIT {
       assertThat(get(nexus, "acme/secret/data/db", "member")).isEqualTo(403);
       assertThatThrownBy(() -> logIn(nexus, "default", "bob", "robert", "pay")).hasMessageContaining("blocked");
       assertThat(nexus.run("auth issuer list").out()).doesNotContain("retired");
+      assertThat(nexus.run("auth issuer create retired --approle", "auth issuer get retired -f json").out())
+          .as("a block outlives its issuer").contains("stolen");
       assertThat(nexus.shell("person/leaver").run("secret get " + DB).err()).contains("is blocked");
       assertThat(nexus.sendVault("POST", "auth/token/create", "{}", token("used")).statusCode()).isEqualTo(403);
       assertThat(nexus.run("auth issuer get sso").out()).contains("warnafter");

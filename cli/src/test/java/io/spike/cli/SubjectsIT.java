@@ -279,6 +279,18 @@ class SubjectsIT {
   }
 
   @Test
+  void administratorCannotBlockOwnLogin() throws Exception {
+    access.apply(access.issuer("name: admins, subjectClaim: email, roles: [{name: default,"
+        + " spiffeId: /spike/pilot/role/superuser, boundClaims: {email: [root@corp.test]}}]"));
+    Shell root = access.nexus
+        .shellWithToken(access.logIn("", "admins", "default", Map.of("sub", "u-root", "email", "root@corp.test")));
+
+    assertThat(AccessFixture.expect(ExitCode.USAGE, root.run("auth block sso:root@corp.test"))).contains("your own");
+
+    AccessFixture.expect(0, root.run("auth issuer delete admins --yes"));
+  }
+
+  @Test
   void deletedPodsTokenEndsUnlessIssuerIgnoresWarnAfter() throws Exception {
     Map<String, ?> stale = Map.of("sub", "system:serviceaccount:web:gone", "kubernetes.io", Map.of("namespace", "web",
         "serviceaccount", Map.of("name", "gone"), "warnafter", Instant.now().minusSeconds(600).getEpochSecond()));

@@ -99,7 +99,7 @@ class TokenRevocationIT {
   @ValueSource(strings = {"svid", "approle"})
   void revocationEndsOlderTokensOfOneIdentity(String method, TestCluster cluster) throws Exception {
     Fixture tenant = new Fixture(cluster, "cutoff-" + method);
-    String unaffected = tenant.logIn(method.equals("svid") ? "approle" : "svid");
+    String sameId = tenant.logIn(method.equals("svid") ? "approle" : "svid");
     for (int round = 0; round < 3; round++) {
       String token = tenant.logIn(method);
       List<String> all = List.of(token, tenant.child(token, "service"), tenant.child(token, "batch"));
@@ -117,7 +117,8 @@ class TokenRevocationIT {
         tenant.post(tenant.admin.client(), 403, "auth/token/lookup", "{'token':'" + each + "'}");
       }
     }
-    assertThat(tenant.isValid(unaffected)).isTrue();
+    assertThat(tenant.isValid(sameId)).as("only an ID covers the tokens of its logins too")
+        .isEqualTo(method.equals("approle"));
   }
 
   @ParameterizedTest

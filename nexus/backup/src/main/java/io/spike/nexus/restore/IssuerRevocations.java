@@ -43,11 +43,16 @@ final class IssuerRevocations {
     this.label = "issuer " + before.name() + " of " + rollback.describeTenant(timeline.tenant()) + ": ";
   }
 
-  List<Revocation> find() {
-    // A block outlives its issuer, so it is repeated before the deletion.
+  /** A block outlives its issuer, so these are needed even if that was deleted. */
+  List<Revocation> findBlocks() {
     Function<Issuer, Map<String, LoginBlock>> blocks = issuer -> Timeline.byKey(issuer.blocks(), LoginBlock::subject);
     timeline.changes(blocks.apply(before), entry -> partsAt(entry, blocks), Objects::nonNull)
         .forEach(this::compareBlock);
+    return found;
+  }
+
+  List<Revocation> find() {
+    findBlocks();
     changes(issuer -> Timeline.byKey(issuer.roles(), IssuerRole::name)).forEach(this::compareRole);
     findRegrantedParts();
     compareField("keys", Issuer::keys, Issuer.Builder::keys);

@@ -163,6 +163,9 @@ public final class LaterRevocations {
       return;
     }
     if (last.kind() == EntryKind.ISSUER_DELETED) {
+      if (rollback.whyUnreadable(last.tenant()).isEmpty()) {
+        found.addAll(new IssuerRevocations(rollback, timeline, head).findBlocks());
+      }
       addDeletion("issuer", head.lastSequence(), last, new IssuerCommand.DeleteIssuer());
     } else if (rollback.whyUnreadable(last.tenant()).isPresent()) {
       addUnreadable("issuer (roles, keys or login blocks)", timeline.included());

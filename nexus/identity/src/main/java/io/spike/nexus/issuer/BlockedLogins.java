@@ -40,7 +40,7 @@ final class BlockedLogins {
 
   /** Empty unless a block of exactly this subject was lifted. */
   Optional<Instant> unblockedAt(String subject) {
-    return Optional.ofNullable(bySubject.get(subject)).map(LoginBlock::unblockedAt);
+    return Optional.ofNullable(bySubject.get(subject)).flatMap(block -> Optional.ofNullable(block.unblockedAt()));
   }
 
   /** The block of a project covers all its jobs. */

@@ -19,7 +19,7 @@ public record LoginBlocks(Issuers issuers, IssuerHistory history, SubjectLookup 
   /** The block succeeds even if its incident cannot be stored. */
   public Result<BlockLoginResponse> block(Call call, BlockLoginRequest request) throws Exception {
     IssuerScopedName login = loginOf(request);
-    if (subjects.requireLogin(call, login).hasLogin(call.principal().login())) {
+    if (subjects.resolveLogin(call, login).hasLogin(call.principal().login())) {
       throw Failure.badRequest("you cannot block your own login; have another administrator do that, or end your"
           + " sessions with 'spike auth revoke-tokens'");
     }

@@ -43,7 +43,12 @@ public record SubjectLookup(AuditTrail trail, AccessRules rules, LogReader reade
   }
 
   /** Throws a 400 unless the issuer's logins can have exactly this name, so that acting on it is never a false success. */
-  public ResolvedSubject requireLogin(Call call, IssuerScopedName login) throws Exception {
+  public void requireLogin(Call call, IssuerScopedName login) throws Exception {
+    resolveLogin(call, login);
+  }
+
+  /** The same, and returns what the login stands for. */
+  public ResolvedSubject resolveLogin(Call call, IssuerScopedName login) throws Exception {
     if (login.name().contains("*")) {
       throw Failure.badRequest("a login is ISSUER:SUBJECT, without wildcards");
     }
