@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it was given, in up to 500 bytes
  */
 @Json
-public record TimeLimit(@OmitEmpty @Nullable Instant until, @OmitEmpty long onDemandSeconds, @OmitEmpty String reason) {}
+public record TimeLimit(@OmitEmpty @Nullable Instant until, @OmitEmpty long onDemandSeconds,
+    @OmitEmpty String reason) {}

@@ -70,7 +70,8 @@ class TimeLimitedAccessIT {
     access.put("audit/db");
     String token = access.logIn("carl@sso.test");
     String granted = access.run(0, "access grant carl@sso.test audit/ --as reader --for 14d --reason yearly");
-    assertThat(endIn(granted)).isBetween(Instant.now().plus(Duration.ofDays(13)), Instant.now().plus(Duration.ofDays(14)));
+    assertThat(endIn(granted)).isBetween(Instant.now().plus(Duration.ofDays(13)),
+        Instant.now().plus(Duration.ofDays(14)));
     assertThat(access.canRead(token, "audit/db")).isTrue();
     assertThat(access.run(0, "access list audit/")).contains(endIn(granted).toString(), "yearly");
     assertThat(access.run(0, "access list audit/ --csv")).contains("active," + endIn(granted) + ",,yearly");
@@ -103,7 +104,8 @@ class TimeLimitedAccessIT {
     access.put("both/db");
     String token = access.logIn("dev@sso.test");
     access.run(0, "access grant dev@sso.test both/ --as reader");
-    assertThat(access.run(ExitCode.USAGE, "access grant dev@sso.test both/ --as reader --for 1h")).contains("permanently");
+    assertThat(access.run(ExitCode.USAGE, "access grant dev@sso.test both/ --as reader --for 1h"))
+        .contains("permanently");
 
     assertThat(access.run(0, "access grant dev@sso.test both/ --as editor --for 1h")).contains("also has reader");
     assertThat(canWrite(token, "both/db")).isTrue();
@@ -139,12 +141,14 @@ class TimeLimitedAccessIT {
         stored.pathPattern(), List.of("read", "list", "has-time-limit"), OptionalLong.empty())))
         .hasMessageContaining("may have dropped it");
     assertThat(access.run(0, "policy get " + name + " -f json")).contains("has-time-limit");
-    for (String flags : List.of("--for 0s", "--for 2weeks", "--until 2020-01-01", "--until 2100-01-01T10:00", "--until=",
+    for (String flags : List.of("--for 0s", "--for 2weeks", "--until 2020-01-01", "--until 2100-01-01T10:00",
+        "--until=",
         "--on-demand=", "--for 1h --until " + LATER, "--reason why")) {
       access.run(ExitCode.USAGE, "access grant person:other kept/ --as reader " + flags);
     }
     assertThatThrownBy(() -> access.nexus.admin.call(PolicyEndpoints.GRANT_ACCESS,
-        new GrantAccessRequest("person:other", "kept/", "reader", null, 60, false))).hasMessageContaining("limited-access");
+        new GrantAccessRequest("person:other", "kept/", "reader", null, 60, false)))
+        .hasMessageContaining("limited-access");
     assertThat(access.nexus.admin.policy(name, 0)).isEqualTo(stored);
 
     for (String format : List.of("json", "yaml")) {
@@ -171,7 +175,8 @@ class TimeLimitedAccessIT {
   @Test
   void configurationKeepsTimeLimits() throws Exception {
     access.put("tenants/filed/db");
-    String[] grants = {"{kind: Grant, subject: 'person:a', path: tenants/filed/, level: reader, until: 2100-01-01, reason: audit}",
+    String[] grants = {
+        "{kind: Grant, subject: 'person:a', path: tenants/filed/, level: reader, until: 2100-01-01, reason: audit}",
         "{kind: Grant, subject: 'person:a', path: tenants/filed/, level: editor, onDemand: 60m}",
         "{kind: Grant, subject: 'person:b', path: tenants/filed/, level: reader, until: 2020-01-01}",
         "{kind: Grant, subject: 'person:c', path: tenants/filed/, level: reader, until: never}"};
@@ -184,8 +189,10 @@ class TimeLimitedAccessIT {
     String exported = access.nexus.run("config export --tenant filed").out();
     assertThat(exported).contains("onDemand: 1h", LATER, "reason: audit").doesNotContain("started:");
     expect(0, access.config("plan --prune --tenant filed", exported));
-    assertThat(access.config("apply --yes", "{kind: Policy, name: acl, spiffeidPattern: '^spiffe://spike[.]ist/person/a$',"
-        + " pathPattern: '^spike/system/acl$', permissions: [write], onDemand: 1h}").err()).contains("only a grant");
+    assertThat(access.config("apply --yes",
+        "{kind: Policy, name: acl, spiffeidPattern: '^spiffe://spike[.]ist/person/a$',"
+            + " pathPattern: '^spike/system/acl$', permissions: [write], onDemand: 1h}")
+        .err()).contains("only a grant");
   }
 
   @Test
@@ -212,7 +219,8 @@ class TimeLimitedAccessIT {
 
     assertThat(endIn(runAs(ann, 0, "access start prod/db --reason first"))).isBefore(Instant.now().plusSeconds(3601));
     assertThat(access.canRead(ann, "prod/db")).isTrue();
-    assertThat(List.of(access.canRead(ann, "prod-admin/root"), canWrite(ann, "prod/db"), access.canRead(bob, "prod/db")))
+    assertThat(
+        List.of(access.canRead(ann, "prod-admin/root"), canWrite(ann, "prod/db"), access.canRead(bob, "prod/db")))
         .containsOnly(false);
     runAs(ann, ExitCode.DENIED, "access grant eve@sso.test prod/ --as reader --for 1m");
 
@@ -290,7 +298,8 @@ class TimeLimitedAccessIT {
 
     try (RealNexus destination = new RealNexus(data.resolve("destination"))) {
       access.run(0,
-          "tenant export moved --for " + destination.admin.tenants().importKey() + " --output " + data.resolve("export"));
+          "tenant export moved --for " + destination.admin.tenants().importKey() + " --output "
+              + data.resolve("export"));
       destination.run("tenant import " + data.resolve("export"));
       awaitTime(end);
       assertThat(readers(destination, read)).containsExactly("long");
@@ -298,8 +307,9 @@ class TimeLimitedAccessIT {
     }
     try (RealNexus restored = new RealNexus(data.resolve("restored"), Map.of(), false)) {
       Shell shell = restored.shell("spike/pilot/role/restore");
-      expect(0, shell.run("operator backup restore " + data.resolve("backup") + " --yes --shard " + data.resolve("shard")
-          + " --to " + beforeCut));
+      expect(0,
+          shell.run("operator backup restore " + data.resolve("backup") + " --yes --shard " + data.resolve("shard")
+              + " --to " + beforeCut));
       shell.input = Files.readAllBytes(data.resolve("shard"));
       expect(0, shell.run("operator shards submit"));
       await("the restored cluster serves", () -> restored.shell().run(read).exitCode() == 0);
@@ -308,7 +318,8 @@ class TimeLimitedAccessIT {
   }
 
   private static List<String> readers(RealNexus nexus, String read) {
-    return Stream.of("long", "cut", "shift").filter(name -> nexus.shell("person/" + name).run(read).exitCode() == 0).toList();
+    return Stream.of("long", "cut", "shift").filter(name -> nexus.shell("person/" + name).run(read).exitCode() == 0)
+        .toList();
   }
 
   @Test

@@ -30,7 +30,8 @@ class TokenUpgradeIT {
       String web = tokens.logIn("web");
       nexus.upgradeWithHold();
       String oldChild = tokens.create(terraform, "{}");
-      assertThat(List.of(tokens.logIn("web"), oldChild)).map(token -> Base64.getUrlDecoder().decode(token.substring(2))[0])
+      assertThat(List.of(tokens.logIn("web"), oldChild))
+          .map(token -> Base64.getUrlDecoder().decode(token.substring(2))[0])
           .containsOnly(LEVEL_7_FORMAT);
 
       await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(check(nexus))
@@ -51,7 +52,8 @@ class TokenUpgradeIT {
       assertThat(nexus.sendVault("POST", "auth/token/create", "{}", web).statusCode()).isEqualTo(403);
       String newChild = tokens.create(terraform, "{}");
       Shell.Result revoked = nexus.shell()
-          .run("auth revoke-tokens --accessor " + tokens.post("auth/token/lookup-self", "", terraform, "data", "accessor"));
+          .run("auth revoke-tokens --accessor "
+              + tokens.post("auth/token/lookup-self", "", terraform, "data", "accessor"));
       assertThat(revoked.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
       assertThat(revoked.err()).contains("stay valid");
       assertThat(List.of(terraform, newChild, oldChild, web))

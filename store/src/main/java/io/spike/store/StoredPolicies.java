@@ -191,7 +191,8 @@ public final class StoredPolicies {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return Explanation.of(applicableSets(tenant, closureSequence(tenant, sequence) != 0,
-        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence)).at(time)), caller, path,
+        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence)).at(time)),
+        caller, path,
         permission);
   }
 

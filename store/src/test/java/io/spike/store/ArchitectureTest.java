@@ -98,7 +98,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_USE_NO_TIME_OR_PLATFORM_TYPES = noClassesExcept(
       // These hold the content of encrypted records, which no decider can read.
-      "policy.PolicyPeriod", "metadata.AttributesFormat", "metadata.GroupMembership", "metadata.MetadataFields", "metadata.RoleStatus",
+      "policy.PolicyPeriod", "metadata.AttributesFormat", "metadata.GroupMembership", "metadata.MetadataFields",
+      "metadata.RoleStatus",
       "metadata.SecretIdCreation", "metadata.StoredLoginTest", "metadata.StoredRotation", "metadata.StoredSecretId",
       // This class only converts constants to nanoseconds.
       "metadata.EntryLifetime",

@@ -11,8 +11,8 @@ public enum AccessLevel {
 
   READER("read and list", List.of("read", "list"), List.of()),
 
-  PROPOSER("write new versions, but not read, list or delete", List.of("put"), List.of()),
-  EDITOR("read, change, delete and undelete, but not destroy", List.of("read", "list", "put", "delete", "undelete"),
+  PROPOSER("write new versions, but not read, list or delete", List.of("put"), List.of()), EDITOR(
+      "read, change, delete and undelete, but not destroy", List.of("read", "list", "put", "delete", "undelete"),
       List.of()),
 
   ENCRYPTER("encrypt", List.of(), List.of("read", "encrypt", "datakey/wrapped")),

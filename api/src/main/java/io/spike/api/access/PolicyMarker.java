@@ -12,7 +12,8 @@ public enum PolicyMarker {
   EXCLUSIONS("has-exclusions", "excludePatterns is empty, so the client may have dropped them",
       "no path is to be excluded"),
   /** Requests have it too, so that a server that does not know time limits rejects them. */
-  TIME_LIMIT("has-time-limit", "timeLimit is missing, so the client may have dropped it", "the access is to be permanent");
+  TIME_LIMIT("has-time-limit", "timeLimit is missing, so the client may have dropped it",
+      "the access is to be permanent");
 
   private final String word;
   private final String symptom;

@@ -61,9 +61,11 @@ final class IrregularCodecs {
 
     static Policy of(PolicyDetails policy) {
       return new Policy(policy.name(), policy.name(), policy.spiffeIdPattern(), policy.pathPattern(),
-          policy.equals(NO_POLICY) ? null : PolicyMarker.TIME_LIMIT.addTo(
-              PolicyMarker.EXCLUSIONS.addTo(policy.permissions(), !policy.excludePatterns().isEmpty()),
-              policy.timeLimit() != null),
+          policy.equals(NO_POLICY)
+              ? null
+              : PolicyMarker.TIME_LIMIT.addTo(
+                  PolicyMarker.EXCLUSIONS.addTo(policy.permissions(), !policy.excludePatterns().isEmpty()),
+                  policy.timeLimit() != null),
           policy.createdAt(), policy.updatedAt(), policy.version(), policy.excludePatterns(), policy.timeLimit());
     }
 
@@ -104,7 +106,8 @@ final class IrregularCodecs {
 
   private static List<String> withoutMarkers(List<String> permissions, List<String> excludePatterns,
       @Nullable TimeLimit timeLimit) {
-    return PolicyMarker.TIME_LIMIT.removeFrom(PolicyMarker.EXCLUSIONS.removeFrom(permissions, !excludePatterns.isEmpty()),
+    return PolicyMarker.TIME_LIMIT.removeFrom(
+        PolicyMarker.EXCLUSIONS.removeFrom(permissions, !excludePatterns.isEmpty()),
         timeLimit != null);
   }
 

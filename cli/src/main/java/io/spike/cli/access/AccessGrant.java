@@ -61,7 +61,8 @@ final class AccessGrant extends ClusterVerb {
                 Flag.value("LEVEL", "what the subject may do; required", LEVEL).withChoices(AccessLevel.wireNames()))
             .with(Flag.value("TIME", "end the grant after this time, such as 1h or 14d", FOR))
             .with(Flag.value("DATE",
-                "end the grant at this time, or when this day begins in UTC; 'never' makes a limited grant permanent", UNTIL))
+                "end the grant at this time, or when this day begins in UTC; 'never' makes a limited grant permanent",
+                UNTIL))
             .with(Flag.value("TIME", "give no access, but let each member start it for at most this long", ON_DEMAND))
             .with(Flag.value("TEXT", "why a temporary or on-demand grant is given", REASON)));
   }
@@ -73,7 +74,8 @@ final class AccessGrant extends ClusterVerb {
         () -> CommandException
             .usage("add " + LEVEL + " with one of these levels: " + String.join(", ", AccessLevel.wireNames()) + "."));
     parsed.rejectTogether(FOR, UNTIL);
-    TimeLimitText limit = new TimeLimitText(nonEmpty(parsed, UNTIL), nonEmpty(parsed, ON_DEMAND), parsed.value(REASON, ""));
+    TimeLimitText limit = new TimeLimitText(nonEmpty(parsed, UNTIL), nonEmpty(parsed, ON_DEMAND),
+        parsed.value(REASON, ""));
     GrantAccessRequest request = new GrantAccessRequest(arguments.getFirst(), arguments.getLast(), level.wire(),
         parsed.has(FOR) ? limit.parseFields() : limit.parse(), seconds(parsed), limit.saysPermanent());
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));

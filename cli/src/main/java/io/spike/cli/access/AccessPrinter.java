@@ -30,7 +30,8 @@ final class AccessPrinter {
     for (AccessEntry entry : response.entries()) {
       String indent = entry.through().isEmpty() ? "" : "  ";
       table.row(indent + entry.subject(), entry.level(), entry.path(), time(entry.lastUsed()), why(entry));
-      entry.holders().forEach(holder -> table.row(indent + "  " + holder.subject(), "", "", time(holder.lastUsed()), ""));
+      entry.holders()
+          .forEach(holder -> table.row(indent + "  " + holder.subject(), "", "", time(holder.lastUsed()), ""));
     }
     table.print(out);
   }
@@ -41,7 +42,8 @@ final class AccessPrinter {
         : entry.kind();
     TimeLimitText limit = TimeLimitText.of(entry.timeLimit());
     return source + (entry.timeLimit() == null ? "" : " " + limit.describe())
-        + (limit.reason().isEmpty() ? "" : " (" + limit.reason() + ")") + (entry.state().equals(AccessEntry.ACTIVE) ? "" : ", " + entry.state())
+        + (limit.reason().isEmpty() ? "" : " (" + limit.reason() + ")")
+        + (entry.state().equals(AccessEntry.ACTIVE) ? "" : ", " + entry.state())
         + (entry.note().isEmpty() ? "" : ": " + entry.note());
   }
 

@@ -91,7 +91,8 @@ final class IssuerGet extends ClusterVerb {
     Table settings = new Table("Name:", issuer.name());
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
         {"Issuer:", issuer.issuer()}, {"Missing iss:", issuer.allowMissingIss() ? "allowed" : ""},
-        {"Expiry claim:", issuer.expireAtWarnAfter() ? "warnafter" : ""}, {"Default role:", issuer.defaultRole()},
+        {"Expiry claim:", issuer.ignoreWarnAfter() ? "exp" : issuer.expireAtWarnAfter() ? "warnafter" : ""},
+        {"Default role:", issuer.defaultRole()},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},

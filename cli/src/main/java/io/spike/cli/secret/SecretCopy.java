@@ -50,7 +50,8 @@ public final class SecretCopy extends ClusterVerb {
             "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
             "A move is not a rotation: values that were exposed stay exposed at the destination.",
             "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
-        : ReviewedVersions.addTo(Command.named("copy", "<source> <destination>", "Copy a secret or a folder, or promote chosen keys.",
+        : ReviewedVersions.addTo(Command.named("copy", "<source> <destination>",
+            "Copy a secret or a folder, or promote chosen keys.",
             "Copies the current version, with its JSON types, and the metadata. Earlier versions are not copied.",
             "The type, SPIFFE ID, labels and validity period are written in the same atomic step as the values.",
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",

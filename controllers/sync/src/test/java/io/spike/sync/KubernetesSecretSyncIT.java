@@ -65,7 +65,8 @@ class KubernetesSecretSyncIT {
   static void start() throws Exception {
     fixture = new SyncFixture(directory);
     fixture.start();
-    for (String namespace : List.of("web", "shop", "suspended", "sealed", "erased", "forbidden", "unknown", "expiring")) {
+    for (String namespace : List.of("web", "shop", "suspended", "sealed", "erased", "forbidden", "unknown",
+        "expiring")) {
       fixture.createNamespace(namespace);
     }
     fixture.grant(true, "web", "suspended", "sealed", "erased", "forbidden", "unknown", "expiring");

@@ -124,7 +124,8 @@ class GrantExpiryIT {
   private static int read(TestCluster cluster, int node, String path, String consistency) {
     try {
       return cluster.client(node, CONTRACTOR)
-          .post("/v1/store/secrets?action=get", "{\"path\":\"" + path + "\"}", Headers.CONSISTENCY + ": " + consistency).status();
+          .post("/v1/store/secrets?action=get", "{\"path\":\"" + path + "\"}", Headers.CONSISTENCY + ": " + consistency)
+          .status();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

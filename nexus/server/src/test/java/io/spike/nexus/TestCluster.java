@@ -337,7 +337,8 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     Duration error = clockErrors.getOrDefault(index, Duration.ZERO);
     NexusNode node = NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit, maxFeatureLevel,
-        settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset).plus(error))
+        settings -> settings.withFreeSpaceMin(requiredFreeBytes)
+            .withClock(() -> Instant.now().plus(clockOffset).plus(error))
             .withHalt((message, cause) -> halted(index, message, cause)),
         () -> Instant.now().plus(nodeClockOffset).plus(error));
     if (!isAsInProduction) {

@@ -73,6 +73,8 @@ public record PolicyPeriod(long until, long onDemandSeconds, String reason, @Nul
 
   static PolicyPeriod decode(io.spike.store.proto.PolicyPeriod in) {
     return new PolicyPeriod(in.getUntil(), in.getOnDemandSeconds(), in.getReason(),
-        in.getSourceName().isEmpty() ? null : new Source(in.getSourceName(), in.getSourceVersion(), in.getSourceGroup()));
+        in.getSourceName().isEmpty()
+            ? null
+            : new Source(in.getSourceName(), in.getSourceVersion(), in.getSourceGroup()));
   }
 }

@@ -182,7 +182,8 @@ class PolicySetTest {
     assertThat(policies.findAllowingPolicy(ALICE, "tenants/coke/db", 8, Permission.READ, () -> 0)).isPresent();
     assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ, () -> 0))
         .isPresent();
-    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ, () -> 0)).isEmpty();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ, () -> 0))
+        .isEmpty();
     assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "db", 0, Permission.READ, () -> 0)).isEmpty();
   }
 }

@@ -55,11 +55,13 @@ public record TimeLimitText(String until, String onDemand, String reason) {
     try {
       Timestamp end = Timestamp.parse(until);
       if (end.isLocalTime())
-        throw CommandException.usage("the end '" + until + "' has no time zone; add Z for UTC, or an offset such as +01:00.");
+        throw CommandException
+            .usage("the end '" + until + "' has no time zone; add Z for UTC, or an offset such as +01:00.");
       return end.start().truncatedTo(ChronoUnit.SECONDS);
     } catch (DateTimeException _) {
-      throw CommandException.usage("the end '" + until + "' is not valid; write a date such as 2027-03-01, a time such as"
-          + " 2027-03-01T18:00:00Z, or " + NEVER + ".");
+      throw CommandException
+          .usage("the end '" + until + "' is not valid; write a date such as 2027-03-01, a time such as"
+              + " 2027-03-01T18:00:00Z, or " + NEVER + ".");
     }
   }
 
@@ -87,6 +89,7 @@ public record TimeLimitText(String until, String onDemand, String reason) {
 
   /** Such as {@code on demand for 1h until 2027-03-01T00:00:00Z}; empty for no limit. */
   public String describe() {
-    return ((onDemand.isEmpty() ? "" : "on demand for " + onDemand) + (until.isEmpty() ? "" : " until " + until)).strip();
+    return ((onDemand.isEmpty() ? "" : "on demand for " + onDemand) + (until.isEmpty() ? "" : " until " + until))
+        .strip();
   }
 }

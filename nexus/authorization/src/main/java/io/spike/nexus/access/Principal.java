@@ -78,7 +78,8 @@ public final class Principal {
   /** What a policy can grant to: the SPIFFE ID, each current group, and the two together as a {@link GroupMember}. */
   public List<String> grantees() {
     List<String> groups = credential.groups().get();
-    return groups.isEmpty() ? List.of(id)
+    return groups.isEmpty()
+        ? List.of(id)
         : Stream.of(List.of(id), groups, List.of(GroupMember.of(id, groups))).flatMap(List::stream).toList();
   }
 

@@ -112,6 +112,8 @@ public final class ReadView {
 
   /** Which policy allowed an access, or which nearly matched. */
   public Explanation explain(String caller, String path, Permission permission) {
-    return past == null ? store.policies().explain(caller, path, permission) : past.explain(caller, path, permission, () -> timeOf(past));
+    return past == null
+        ? store.policies().explain(caller, path, permission)
+        : past.explain(caller, path, permission, () -> timeOf(past));
   }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the access that outlives its revocation in an issuer that was imported from Vault below feature level 7. Imported
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 record ImportWarnings(Issuer issuer) {
   private static final Pattern IMPORTED_ID = Pattern
       .compile("spiffe://[^/]+(/tenant/[^/]+)?/vault/[^/]+/(?<role>[^/{]+)/\\{.*");
-  private static final String KUBERNETES_CLAIMS = "/kubernetes.io/";
   private static final Map<String, Function<IssuerRole, Object>> ROLE_FIELDS = Map.of(
       "spiffeId", IssuerRole::spiffeId,
       "boundClaims", IssuerRole::boundClaims,
@@ -30,22 +28,13 @@ record ImportWarnings(Issuer issuer) {
       "tokenCreation", IssuerRole::canCreateTokens);
 
   List<IssuerWarning> find() {
-    return Stream.of(findCopiedDefaultRole(), findLongLivedPodTokens())
-        .flatMap(Optional::stream).toList();
+    return findCopiedDefaultRole().stream().toList();
   }
 
   /** The name that the role had in Vault; empty unless it is an imported role for JWTs. */
   private static Optional<String> nameInVault(IssuerRole role) {
     Matcher id = IMPORTED_ID.matcher(role.spiffeId());
     return id.matches() ? Optional.of(id.group("role")) : Optional.empty();
-  }
-
-  /** A role that is created through Vault's API has the same path, but no trust domain. */
-  private boolean isImported(IssuerRole role) {
-    return issuer.isAppRole()
-        ? role.spiffeId().startsWith("spiffe://")
-            && role.spiffeId().endsWith(IssuerRole.defaultAppRoleId(issuer.tenant(), issuer.name(), role.name()))
-        : nameInVault(role).isPresent();
   }
 
   /** The name of the role that the role 'default' is a copy of. */
@@ -89,24 +78,6 @@ record ImportWarnings(Issuer issuer) {
         + "run "
         + (issuer.defaultRole().isEmpty() ? command("issuer update", "", " --default-role " + original) + " and " : "")
         + delete;
-  }
-
-  /** Kubernetes extends only the tokens for the API server's own audience, which an import accepts by default. */
-  private Optional<IssuerWarning> findLongLivedPodTokens() {
-    boolean hasApiServerAudience = issuer.audiences().stream()
-        .anyMatch(audience -> audience.equals(issuer.issuer()) || audience.contains("kubernetes.default"));
-    return issuer.roles().stream()
-        .filter(role -> !issuer.expireAtWarnAfter() && isForPods(role) && (hasApiServerAudience || isImported(role)))
-        .findFirst()
-        .map(_ -> new IssuerWarning(issuer.name(), IssuerWarning.LONG_LIVED_POD_TOKENS,
-            "a deleted pod's default token can log in for up to a year; check that clients read their token file at each"
-                + " login, and run " + command("issuer update", "", " --expiry-claim warnafter")));
-  }
-
-  private boolean isForPods(IssuerRole role) {
-    return role.spiffeId().contains(KUBERNETES_CLAIMS) || Stream.of(issuer.boundClaims(), role.boundClaims())
-        .flatMap(claims -> claims.entrySet().stream()).anyMatch(claim -> claim.getKey().startsWith(KUBERNETES_CLAIMS)
-            || claim.getValue().stream().anyMatch(value -> value.startsWith("system:serviceaccount:")));
   }
 
   private String command(String verb, String argument, String flags) {

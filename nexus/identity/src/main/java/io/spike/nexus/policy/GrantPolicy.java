@@ -48,7 +48,8 @@ public record GrantPolicy(ActivePolicy policy, String subject, GrantTarget targe
 
   public static String nameOf(Kind kind, String subject, GrantTarget target) {
     String hashedTarget = kind.prefix + subject + ":" + hash(target.toString());
-    return Stream.of(kind.prefix + subject + ":" + target, hashedTarget).filter(name -> Validation.policyName(name) == null)
+    return Stream.of(kind.prefix + subject + ":" + target, hashedTarget)
+        .filter(name -> Validation.policyName(name) == null)
         .findFirst()
         .orElseGet(() -> kind.prefix + hash(hashedTarget));
   }

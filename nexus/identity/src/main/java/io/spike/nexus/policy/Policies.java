@@ -75,7 +75,8 @@ public final class Policies {
       reader.catchUp(call.deadline());
     }
     return write(call, tenants.getOrCreate(call, tenant),
-        toMutation(call, draft.name(), text, cas), Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
+        toMutation(call, draft.name(), text, cas),
+        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
             + "another name"),
         replacement(call, draft, text));
   }
@@ -236,7 +237,8 @@ public final class Policies {
 
   /** All active policies, sorted by name. Started access is no part of a configuration, so only lists of access have it. */
   public Result<List<ActivePolicy>> list(Call call) throws Exception {
-    return reader.read(call, view -> ScopedPolicyFilter.filterOwned(call, PolicySet.withoutStarts(view.policies(tenant(call, view)))));
+    return reader.read(call,
+        view -> ScopedPolicyFilter.filterOwned(call, PolicySet.withoutStarts(view.policies(tenant(call, view)))));
   }
 
   /** The same for a named tenant. A superuser may list any tenant's policies, as it may lint them and read their log entries. */

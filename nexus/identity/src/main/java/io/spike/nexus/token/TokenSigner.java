@@ -104,7 +104,8 @@ record TokenSigner(EventStore store) {
   }
 
   private byte[] mac(Form form, byte[] claims) {
-    return Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(concat(form.macLabel.getBytes(US_ASCII), claims)), MAC_BYTES);
+    return Arrays.copyOf(TokenKeyAccess.of(store).tokenMac(concat(form.macLabel.getBytes(US_ASCII), claims)),
+        MAC_BYTES);
   }
 
   private static byte[] concat(byte[] first, byte[] second) {

@@ -269,7 +269,8 @@ public final class Tokens {
     Token current = issued.withExpiresAt(validity.expiresAt());
     return validity.invalidReason().isPresent()
         ? Optional.empty()
-        : limits(current).map(limits -> new ValidToken(issued, current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
+        : limits(current)
+            .map(limits -> new ValidToken(issued, current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
   }
 
   /** Describes a token that {@link #find} or {@link #renew} has returned for this text. */

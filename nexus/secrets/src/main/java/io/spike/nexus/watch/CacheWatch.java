@@ -155,7 +155,8 @@ public final class CacheWatch implements AutoCloseable {
         dropIf((_, _) -> true);
       }
       List<String> currentGrantees = call.principal().grantees();
-      if (ends.hasPassed() || isConfirming || state.lastPermissionChange() != lastPermissionChange || !currentGrantees.equals(grantees)) {
+      if (ends.hasPassed() || isConfirming || state.lastPermissionChange() != lastPermissionChange
+          || !currentGrantees.equals(grantees)) {
         lastPermissionChange = state.lastPermissionChange();
         grantees = currentGrantees;
         dropIf((path, secret) -> !mayRead(path, secret.tenant, state));

@@ -13,7 +13,6 @@ import io.spike.nexus.grant.OnDemandAccess;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.access.AccessExplainer;
 import io.spike.nexus.inspect.access.AccessRules;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
@@ -40,7 +39,8 @@ public final class PolicyFeature {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
     checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), domains);
     explainer = new AccessExplainer(auditing.trail, rules);
-    GrantClock clock = new GrantClock(node.raft().earlierClusterClock(), node.raft()::knowsClusterTime, node.store().policies());
+    GrantClock clock = new GrantClock(node.raft().earlierClusterClock(), node.raft()::knowsClusterTime,
+        node.store().policies());
     grants = new Grants(node.reader(), policies, rules, domains, new GrantReview(trail, rules), clock);
     onDemand = new OnDemandAccess(node.reader(), policies, rules, clock);
     starts = new AccessStarts(node.reader(), rules);
@@ -53,7 +53,7 @@ public final class PolicyFeature {
         ? List.of()
         : Stream.of(PolicyRoutes.of(policies), PolicyCheckRoutes.of(checks, explainer),
             AccessRoutes.of(grants, new AccessLists(trail, rules, incidents::flushJournals), onDemand, starts,
-                new AuditSubjectLookup(trail, rules)))
+                incidents.subjects))
             .flatMap(List::stream)
             .toList();
   }

@@ -57,13 +57,15 @@ record GrantPeriods(List<GrantPolicy> others) {
       Optional<GrantPolicy> permanent = others.stream()
           .filter(grant -> grant.kind() == Kind.PERMANENT && grant.policy().covers(policy.text())).findFirst();
       if (permanent.isPresent()) {
-        return Optional.of("the subject is " + permanent.get().level().wire() + " there permanently, and a time limit would"
-            + " not change that; run 'spike access revoke' first");
+        return Optional
+            .of("the subject is " + permanent.get().level().wire() + " there permanently, and a time limit would"
+                + " not change that; run 'spike access revoke' first");
       }
     }
     return saysPermanent
         ? Optional.empty()
-        : LimitRemoval.find(policy, replaced.map(GrantPolicy::policy), others.stream().map(GrantPolicy::policy).toList());
+        : LimitRemoval.find(policy, replaced.map(GrantPolicy::policy),
+            others.stream().map(GrantPolicy::policy).toList());
   }
 
   /** The grants whose ends would only mislead once this permanent one is stored. */

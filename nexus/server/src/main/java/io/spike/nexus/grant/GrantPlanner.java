@@ -84,7 +84,8 @@ final class GrantPlanner {
       targets.requireUnambiguous(target);
     }
     PolicyDraft draft = target.toDraft(
-        existing.map(grant -> grant.policy().name()).orElseGet(() -> GrantPolicy.nameOf(kind, grantee.subject(), target)),
+        existing.map(grant -> grant.policy().name())
+            .orElseGet(() -> GrantPolicy.nameOf(kind, grantee.subject(), target)),
         grantee.pattern(), level).withTimeLimit(limit, request.permanent());
     if (draft.validationError() != null) {
       throw Failure.badRequest("this grant does not fit into a policy: " + draft.validationError()

@@ -117,7 +117,8 @@ public record Grants(LogReader reader, Policies policies, AccessRules rules, Tru
     targets.requireTenant(target);
     targets.requireUnambiguous(target);
     List<String> pastNames = Stream.of(GrantPolicy.Kind.values())
-        .map(kind -> GrantPolicy.nameOf(kind, grantee.map(Grantee::subject).orElse(request.subject()), target)).toList();
+        .map(kind -> GrantPolicy.nameOf(kind, grantee.map(Grantee::subject).orElse(request.subject()), target))
+        .toList();
     return new Revocation(found, tenants.stream().flatMap(tenant -> targets.view().tenantNumber(tenant).stream())
         .anyMatch(tenant -> pastNames.stream()
             .anyMatch(name -> rules.store().policies().history(tenant, name, 0, 1).isPresent())));

@@ -134,7 +134,8 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
         && (request.level().isEmpty() || offer.grant.level().wire().equals(request.level()))).toList();
     if (offers.isEmpty()) {
       throw call.permissions().explainedDenial("you have no on-demand grant for this path"
-          + (request.level().isEmpty() ? "" : " and level") + "; to list yours, run 'spike access start' without a path");
+          + (request.level().isEmpty() ? "" : " and level")
+          + "; to list yours, run 'spike access start' without a path");
     }
     Set<String> levels = offers.stream().map(offer -> offer.grant.level().wire())
         .collect(Collectors.toCollection(TreeSet::new));
@@ -160,7 +161,8 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
     List<Offer> offers = new ArrayList<>();
     for (int tenant : findTenants(caller, view, path)) {
       PolicySet set = view.policySet(tenant);
-      grantees.stream().flatMap(grantee -> set.onDemandPoliciesOf(grantee).stream()).flatMap(policy -> GrantPolicy.of(policy).stream())
+      grantees.stream().flatMap(grantee -> set.onDemandPoliciesOf(grantee).stream())
+          .flatMap(policy -> GrantPolicy.of(policy).stream())
           .filter(grant -> grant.target().overlaps(path) && isUsable(evaluator, caller, set, grant))
           .forEach(grant -> offers.add(new Offer(tenant, set, grant)));
     }

@@ -40,7 +40,8 @@ class TokenKeyReplacementTest {
         return node.now();
       });
 
-      assertThat(tokens.createChild(workload, Optional.of(parent), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0), false))
+      assertThat(
+          tokens.createChild(workload, Optional.of(parent), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0), false))
           .isEmpty();
       assertThat(clockReads).as("the child was signed").hasValueGreaterThan(2);
     }

@@ -68,15 +68,11 @@ public final class KnownIdentities {
         .flatMap(id -> find(id).stream());
   }
 
-  /** A reader that leaves out the recorded logins which have neither a subject's name nor its group. */
+  /** For a group, a reader that leaves out the recorded logins of those who are not in it. */
   public IndexReader narrowedTo(SubjectName subject) {
-    return switch (subject) {
-      case SubjectName.AtAnyIssuer(String name) -> indexReader.narrowedTo(tenant -> indexReader.idsNamed(tenant, name));
-      case SubjectName.Login(IssuerScopedName login) ->
-        indexReader.narrowedTo(tenant -> indexReader.idsNamed(tenant, login.name()));
-      case SubjectName.Group(IssuerScopedName group) -> indexReader.narrowedTo(tenant -> idsInGroup(tenant, group));
-      case SubjectName.Id _,SubjectName.LoginRole _ -> indexReader;
-    };
+    return subject instanceof SubjectName.Group(IssuerScopedName group)
+        ? indexReader.narrowedTo(tenant -> idsInGroup(tenant, group))
+        : indexReader;
   }
 
   private Stream<String> idsInGroup(int tenant, IssuerScopedName group) {

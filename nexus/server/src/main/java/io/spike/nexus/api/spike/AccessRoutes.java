@@ -9,7 +9,7 @@ import io.spike.nexus.grant.AccessLists;
 import io.spike.nexus.grant.AccessStarts;
 import io.spike.nexus.grant.Grants;
 import io.spike.nexus.grant.OnDemandAccess;
-import io.spike.nexus.inspect.access.AuditSubjectLookup;
+import io.spike.nexus.inspect.access.SubjectLookup;
 import io.spike.store.policy.ReservedPaths;
 import java.util.List;
 
@@ -19,11 +19,12 @@ public final class AccessRoutes {
   private AccessRoutes() {}
 
   public static List<SpikeRoute<?>> of(Grants grants, AccessLists lists, OnDemandAccess onDemand,
-      AccessStarts starts, AuditSubjectLookup subjects) {
+      AccessStarts starts, SubjectLookup subjects) {
     return List.of(
         route(PolicyEndpoints.GRANT_ACCESS, grants::grant).authorizedOn(ReservedPaths.ACL)
             .validatedBy(request -> request.isLimited()
-                ? "send a grant with a time limit to " + Routes.LIMITED_ACCESS + ", which no server takes for a permanent one"
+                ? "send a grant with a time limit to " + Routes.LIMITED_ACCESS
+                    + ", which no server takes for a permanent one"
                 : null),
         route(PolicyEndpoints.GRANT_LIMITED_ACCESS, grants::grant).authorizedOn(ReservedPaths.ACL)
             .validatedBy(request -> request.isLimited() ? null : "timeLimit or forSeconds is required"),
@@ -36,6 +37,6 @@ public final class AccessRoutes {
         route(PolicyEndpoints.REVOKE_ACCESS, grants::revoke).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.LIST_ACCESS, lists::list).authorizedOn(ReservedPaths.ACL)
             .auditedAs(request -> request.path().isEmpty() ? ReservedPaths.ACL : request.path()),
-        route(PolicyEndpoints.RESOLVE_SUBJECT, (call, request) -> subjects.resolve(call, request.subject())));
+        route(PolicyEndpoints.RESOLVE_SUBJECT, (call, request) -> subjects.describe(call, request.subject())));
   }
 }

@@ -57,9 +57,11 @@ final class TokenResponses {
       out.name("id").string(text).name("accessor").string(details.accessor());
       writeIdentity(out, token.id().toString(), details.metadata());
       out.name("ttl").number(seconds(token.expiresAt() - now())).name("creation_ttl")
-          .number(seconds(details.creationTtl())).name("expire_time").string(SecretRoutes.formatTime(token.expiresAt()));
+          .number(seconds(details.creationTtl())).name("expire_time")
+          .string(SecretRoutes.formatTime(token.expiresAt()));
       out.name("type").string(type(token)).name("renewable").bool(token.renewable()).name("orphan")
-          .bool(token.isOrphan()).name("path").string(token.isOrphan() ? loginPath(token.login()) : "auth/token/create");
+          .bool(token.isOrphan()).name("path")
+          .string(token.isOrphan() ? loginPath(token.login()) : "auth/token/create");
       out.name("explicit_max_ttl")
           .number(token.maxExpiresAt() == Token.UNLIMITED ? 0 : seconds(token.maxExpiresAt() - token.issuedAt()));
       writeTime(out, "creation_time", "issue_time", token.issuedAt());
