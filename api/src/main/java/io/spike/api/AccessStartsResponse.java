@@ -16,10 +16,11 @@ public record AccessStartsResponse(List<AccessStart> starts, @OmitEmpty List<Str
    * One start.
    *
    * @param subject the login or SPIFFE ID that started it
-   * @param until the end that it was given; a revocation or another start may have ended it earlier
+   * @param until the end that it was given
+   * @param running false once it has expired, or was revoked or replaced
    * @param grant the name of the on-demand grant's policy
    */
   @Json
-  public record AccessStart(Instant time, String subject, String level, String path, Instant until, String reason,
+  public record AccessStart(Instant time, String subject, String level, String path, Instant until, boolean running, String reason,
       String grant) {}
 }

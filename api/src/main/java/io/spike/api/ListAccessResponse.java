@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param gaps why entries may be missing, as sentences without a final period
  * @param reads for a subject, the secrets there that it has read
  * @param auditGaps why reads, holders and times of last use may be missing
+ * @param notes what else the reader should know, such as that nothing is stored at the path
  */
 @Json
 public record ListAccessResponse(@JsonField(oneOf = {
     "yes", "unknown", "no"}) String access, List<AccessEntry> entries,
     @OmitEmpty List<String> gaps, @OmitEmpty List<PastRead> reads, @OmitEmpty List<String> auditGaps,
-    @Nullable ErrorCode err) {
+    @OmitEmpty List<String> notes, @Nullable ErrorCode err) {
 
   public static final String YES = "yes";
   public static final String UNKNOWN = "unknown";

@@ -185,6 +185,12 @@ class TimeLimitedAccessIT {
     assertThat(access.nexus.shell("person/b").run("secret get tenants/filed/db").exitCode()).isNotZero();
     expect(0, access.nexus.shell("person/a").run("access start tenants/filed/ --reason deploy"));
 
+    for (String fields : List.of("subject: 'person:d', until: ''", "subject: 'person:d', onDemand: ''",
+        "subject: 'person:a', until: 2100-01-01, onDemand: 1h")) {
+      expect(ExitCode.USAGE,
+          access.config("apply --yes", "{kind: Grant, path: tenants/filed/, level: reader, " + fields + "}"));
+    }
+
     expect(0, access.config("plan --prune --tenant filed", grants));
     String exported = access.nexus.run("config export --tenant filed").out();
     assertThat(exported).contains("onDemand: 1h", LATER, "reason: audit").doesNotContain("started:");
@@ -212,6 +218,8 @@ class TimeLimitedAccessIT {
     runAs(eve, ExitCode.DENIED, "access start prod/ --reason curious");
     runAs(ann, ExitCode.DENIED, "access start prod-admin/ --reason wider");
     runAs(ann, ExitCode.DENIED, "access start prod/ --as owner --reason wider");
+    assertThat(runAs(ann, ExitCode.USAGE, "access start prod --reason x")).contains("write prod/");
+    assertThat(access.run(0, "access list porduction/")).contains("nothing is stored at porduction/");
     runAs(ann, ExitCode.USAGE, "access start prod/ --for 61m --reason longer");
     assertThat(access.send(ann, "", "POST acl/limited-access?action=start", Map.of("path", "prod/", "reason", " "))
         .statusCode()).isEqualTo(400);
@@ -228,7 +236,7 @@ class TimeLimitedAccessIT {
     assertThat(access.canRead(ann, "prod/db")).isFalse();
     assertThat(access.run(0, "audit rotation-debt --path prod/")).as("she can start it again")
         .doesNotContain("ann@sso.test");
-    assertThat(access.run(0, "access list prod/ --starts")).containsSubsequence("sso:ann@sso.test", "second", "first");
+    assertThat(access.run(0, "access list prod/ --starts")).containsSubsequence("sso:ann@sso.test", "ended", "second", "ended", "first");
     runAs(ann, ExitCode.DENIED, "access list prod/ --starts");
   }
 
@@ -248,6 +256,7 @@ class TimeLimitedAccessIT {
     String withoutGroup = access.logIn("kim@sso.test", "other");
     assertThat(List.of(access.canRead(token, "tenants/pay/db"), access.canRead(withoutGroup, "tenants/pay/db")))
         .containsOnly(false);
+    assertThat(access.run(0, "access list tenants/pay/")).contains("inactive: its holder is no longer in group:sso:shift");
     assertThat(access.nexus.shell("sso/kim_40sso.test").run("secret get tenants/pay/db").exitCode()).isNotZero();
 
     token = access.logIn("kim@sso.test", "shift");

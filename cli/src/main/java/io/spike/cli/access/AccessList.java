@@ -85,6 +85,7 @@ final class AccessList extends ClusterVerb {
         AccessCsv.print(renderer, request.subject(), response);
       else
         renderer.print(AccessPrinter.json(response), () -> print(console.out(), request, response));
+      response.notes().forEach(console::notice);
       AccessPrinter.printGaps(console, response);
       return response.gaps().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
     };

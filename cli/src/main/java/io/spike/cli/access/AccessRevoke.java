@@ -73,7 +73,7 @@ final class AccessRevoke extends ClusterVerb {
     } catch (SpikeException e) {
       return new ListAccessResponse(ListAccessResponse.UNKNOWN, List.of(),
           List.of("the remaining access was not checked: " + CallErrors.of(e, false).getMessage()), List.of(),
-          List.of("past reads were not checked"), null);
+          List.of("past reads were not checked"), List.of(), null);
     }
   }
 

@@ -15,15 +15,14 @@ import java.time.temporal.ChronoUnit;
 /** Runs {@code spike access list --starts}: each time that someone started on-demand access. */
 record StartsCall(String path, Format format, Console console) implements ClusterVerb.Call {
 
-  private static final int TABLE_COLUMNS = 6;
+  private static final int TABLE_COLUMNS = 7;
 
   @Override
   public int run(SpikeClient client) {
     AccessStartsResponse response = client.call(PolicyEndpoints.LIST_STARTS, new AccessPathRequest(path));
-    RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "subject", "level", "path", "until",
-        "reason", "grant");
+    RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "subject", "level", "path", "until", "state", "reason", "grant");
     response.starts().forEach(start -> rows.printRow(start.time().truncatedTo(ChronoUnit.SECONDS), start.subject(),
-        start.level(), start.path(), start.until(), start.reason(), start.grant()));
+        start.level(), start.path(), start.until(), start.running() ? "running" : "ended", start.reason(), start.grant()));
     int exitCode = rows.finish(console, "no on-demand access was started there", new AuditGapCollector());
     response.gaps().forEach(gap -> console.notice("incomplete: " + gap));
     return response.gaps().isEmpty() ? exitCode : ExitCode.INCOMPLETE;

@@ -6,6 +6,7 @@ import io.spike.api.IssuerRole;
 import io.spike.api.text.ShellWord;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.issuer.KeySourceIds;
+import io.spike.nexus.policy.GrantPolicy;
 import io.spike.store.incident.IncidentChange.Evidence;
 import io.spike.store.policy.ActivePolicy;
 import java.util.Collections;
@@ -79,13 +80,19 @@ record GrantStatus(ScanContext scan) {
     int tenant = item.finding.tenant();
     String policy = scan.names().descriptor(entry).path();
     String name = tenant == 0 ? policy : scan.names().tenantName(tenant) + "/" + policy;
-    String detail = scan.actorName(item) + " wrote this policy";
     ActivePolicy current = scan.store().policies().activePolicies(tenant).policy(policy).orElse(null);
+    Optional<GrantPolicy> start = Optional.ofNullable(current).flatMap(GrantPolicy::of)
+        .filter(grant -> grant.period().isStarted() && grant.policy().sequence() == entry);
+    String detail = scan.actorName(item) + (start.isPresent() ? " started on-demand access" : " wrote this policy");
     if (current == null) {
       return Status.resolved(name, detail, scan.evidence("the policy is deleted", 0));
     }
     if (!scan.store().policies().activePolicies(tenant).stateOf(current).countsAsAccess()) {
       return Status.resolved(name, detail, scan.evidence("the policy's access has ended", 0));
+    }
+    if (start.isPresent() && !start.get().subject().isEmpty()) {
+      return Status.exposed(name, detail + ", which lasts" + start.get().period().describe() + " unless its login is blocked",
+          "spike access revoke " + ShellWord.of(start.get().subject()) + " " + ShellWord.of(start.get().target().toString()));
     }
     boolean stillGrants = item.finding.entries().stream()
         .map(each -> scan.store().policies().version(tenant, policy, scan.names().header(each).version(), each))

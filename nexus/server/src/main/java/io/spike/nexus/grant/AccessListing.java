@@ -3,6 +3,7 @@ package io.spike.nexus.grant;
 import io.spike.api.AccessEntry;
 import io.spike.api.AccessEntry.AccessHolder;
 import io.spike.api.ListAccessResponse;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.DenialReason;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
@@ -102,7 +103,7 @@ final class AccessListing {
                 .flatMap(
                     grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
                         each.policy, each.part))
-                .orElse(Match.ACTIVE));
+                .or(() -> findEndOfStart(each.policy)).orElse(Match.ACTIVE));
         entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, users),
             login.isPresent() ? List.of() : holdersOf(each, known)));
       } else {
@@ -202,6 +203,26 @@ final class AccessListing {
         _ -> Optional.empty());
     entries.add(describer.describe(step, isForBlockedId(step.policy()) ? BLOCKED_ID : step.match(), holders)
         .withThrough(step.role()));
+  }
+
+  /** Whether the login that started access has since been blocked, or has left the group. */
+  private Optional<Match> findEndOfStart(ActivePolicy policy) {
+    if (!policy.text().period().isStarted()) {
+      return Optional.empty();
+    }
+    String group = policy.text().period().requiredGroup();
+    return rules.store().history().descriptor(policy.sequence()).filter(start -> !start.login().isEmpty())
+        .map(start -> rules.callers().ofRecord(SpiffeId.parse(start.actor()), start.login(), view.position().sequence()))
+        .flatMap(caller -> {
+          if (!caller.canAuthenticate()) {
+            // Without a group, any other credential with that ID has the access too.
+            return Optional.of(group.isEmpty()
+                ? Match.possible("the login that started it is blocked or gone, but another may have its ID")
+                : new Match(AccessEntry.INACTIVE, "the login that started it is blocked or gone"));
+          }
+          return Optional.of(new Match(AccessEntry.INACTIVE, "its holder is no longer in " + group)).filter(
+              _ -> !group.isEmpty() && caller.hasConfirmedGroups() && !caller.principal().grantees().contains(group));
+        });
   }
 
   private boolean isForBlockedId(ActivePolicy policy) {
@@ -327,6 +348,7 @@ final class AccessListing {
     if (!uses.isComplete()) {
       gaps.add("there was not enough time to search all secrets for past use; name a folder");
     }
-    return new ListAccessResponse(access, List.copyOf(entries), List.copyOf(gaps), reads, auditGaps, null);
+    return new ListAccessResponse(access, List.copyOf(entries), List.copyOf(gaps), reads, auditGaps,
+        targets.describeIfEmpty(target).stream().toList(), null);
   }
 }

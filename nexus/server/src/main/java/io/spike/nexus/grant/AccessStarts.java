@@ -15,6 +15,8 @@ import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PolicyPeriod;
+import io.spike.store.policy.PolicySet;
+import io.spike.store.policy.PolicyState;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +87,11 @@ public record AccessStarts(LogReader reader, AccessRules rules) {
     PolicyPeriod period = start.period();
     String subject = rules.store().history().descriptor(write.sequence())
         .map(each -> each.login().isEmpty() ? each.actor() : each.login()).orElse(start.subject());
+    PolicySet active = rules.store().policies().activePolicies(write.tenant());
+    boolean isRunning = active.policy(start.policy().name())
+        .filter(policy -> policy.sequence() == write.sequence() && active.stateOf(policy) == PolicyState.IN_FORCE)
+        .isPresent();
     return new AccessStart(Clocks.instant(write.logTime()), subject, start.level().wire(), start.target().toString(),
-        Objects.requireNonNull(period.end()), period.reason(), Objects.requireNonNull(period.source()).name());
+        Objects.requireNonNull(period.end()), isRunning, period.reason(), Objects.requireNonNull(period.source()).name());
   }
 }

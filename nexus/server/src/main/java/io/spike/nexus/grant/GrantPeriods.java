@@ -4,7 +4,6 @@ import io.spike.api.GrantAccessRequest;
 import io.spike.api.TimeLimit;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.policy.GrantPolicy;
-import io.spike.nexus.policy.GrantPolicy.Kind;
 import io.spike.nexus.policy.LimitRemoval;
 import io.spike.nexus.policy.TimeLimits;
 import io.spike.store.policy.ActivePolicy;
@@ -52,15 +51,13 @@ record GrantPeriods(List<GrantPolicy> others) {
    * @param replaced the subject's grant of the same kind
    */
   Optional<String> findObstacle(ActivePolicy policy, Optional<GrantPolicy> replaced, boolean saysPermanent) {
-    PolicyPeriod period = policy.text().period();
-    if (period.isLimited()) {
-      Optional<GrantPolicy> permanent = others.stream()
-          .filter(grant -> grant.kind() == Kind.PERMANENT && grant.policy().covers(policy.text())).findFirst();
-      if (permanent.isPresent()) {
-        return Optional
-            .of("the subject is " + permanent.get().level().wire() + " there permanently, and a time limit would"
-                + " not change that; run 'spike access revoke' first");
-      }
+    Optional<GrantPolicy> wider = others.stream()
+        .filter(grant -> policy.text().period().isLimited() && grant.policy().covers(policy.text())).findFirst();
+    if (wider.isPresent()) {
+      PolicyPeriod period = wider.get().period();
+      return Optional.of("the subject is " + wider.get().level().wire() + " there"
+          + (period.isLimited() ? period.describe() : " permanently")
+          + ", and this grant would not change that; run 'spike access revoke' first");
     }
     return saysPermanent
         ? Optional.empty()

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,8 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
 
   public Result<OnDemandGrantsResponse> listOwn(Call call, AccessPathRequest request) throws Exception {
     GrantTarget path = Targets.isEverything(request.path()) ? GrantTarget.root("") : GrantTarget.parse(request.path());
-    return reader.read(call, view -> new OnDemandGrantsResponse(findOffers(call, view, path).stream()
+    return reader.read(call, view -> new OnDemandGrantsResponse(findOffers(call, view, findTenants(call, view, path))
+        .stream().filter(offer -> offer.grant.target().overlaps(path))
         .map(offer -> new OnDemandGrant(offer.grant.target().toString(), offer.grant.level().wire(),
             offer.grant.period().onDemandSeconds(),
             offer.findRunningStart(call.principal()).map(start -> start.text().period().end()).orElse(null)))
@@ -87,7 +89,8 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
   public Result<StartAccessResponse> start(Call call, StartAccessRequest request) throws Exception {
     GrantTarget path = GrantTarget.parse(request.path());
     reader.catchUp(call.deadline());
-    Result<Offer> chosen = reader.read(call, view -> choose(call, request, path, findOffers(call, view, path)));
+    Result<Offer> chosen = reader.read(call,
+        view -> choose(call, request, path, findOffers(call, view, findTenants(view, path.tenant()))));
     Offer offer = chosen.value();
     String name = offer.startName(call.principal());
     Optional<ActivePolicy> earlier = offer.set.policy(name);
@@ -128,10 +131,13 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
   }
 
   /** The narrowest path that is offered for long enough. */
-  private static Offer choose(Call call, StartAccessRequest request, GrantTarget path, List<Offer> overlapping)
+  private static Offer choose(Call call, StartAccessRequest request, GrantTarget path, List<Offer> own)
       throws Exception {
-    List<Offer> offers = overlapping.stream().filter(offer -> offer.grant.target().contains(path)
+    List<Offer> offers = own.stream().filter(offer -> offer.grant.target().contains(path)
         && (request.level().isEmpty() || offer.grant.level().wire().equals(request.level()))).toList();
+    if (offers.isEmpty() && own.stream().anyMatch(offer -> offer.grant.target().toString().equals(path + "/"))) {
+      throw Failure.badRequest(path + " is a folder; write " + path + "/");
+    }
     if (offers.isEmpty()) {
       throw call.permissions().explainedDenial("you have no on-demand grant for this path"
           + (request.level().isEmpty() ? "" : " and level")
@@ -150,8 +156,8 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
             .badRequest("your grant allows at most " + GoDuration.formatShort(Duration.ofSeconds(max)) + " at a time"));
   }
 
-  /** The grants that would give this caller access to a part of the path if they were standing ones. */
-  private List<Offer> findOffers(Call call, ReadView view, GrantTarget path) {
+  /** The grants in these tenants that would give this caller access if they were standing ones. */
+  private List<Offer> findOffers(Call call, ReadView view, Set<Integer> tenants) {
     Principal caller = call.principal();
     if (!caller.isAuthorizedByPolicies()) {
       return List.of();
@@ -159,11 +165,11 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
     List<String> grantees = caller.grantees();
     AccessEvaluator evaluator = rules.evaluator(view);
     List<Offer> offers = new ArrayList<>();
-    for (int tenant : findTenants(caller, view, path)) {
+    for (int tenant : tenants) {
       PolicySet set = view.policySet(tenant);
       grantees.stream().flatMap(grantee -> set.onDemandPoliciesOf(grantee).stream())
           .flatMap(policy -> GrantPolicy.of(policy).stream())
-          .filter(grant -> grant.target().overlaps(path) && isUsable(evaluator, caller, set, grant))
+          .filter(grant -> isUsable(evaluator, caller, set, grant))
           .forEach(grant -> offers.add(new Offer(tenant, set, grant)));
     }
     return offers;
@@ -175,15 +181,19 @@ public record OnDemandAccess(LogReader reader, Policies policies, AccessRules ru
         && evaluator.assuming(Optional.of(grant.policy())).isGranted(caller, probe);
   }
 
-  private Set<Integer> findTenants(Principal caller, ReadView view, GrantTarget path) {
-    if (path.equals(GrantTarget.root("")) && caller.restrictedTenant().isEmpty()) {
-      // Another tenant's missing keys must not fail the list for everyone.
-      return view.state().tenants().keySet().stream().filter(rules.store().keys()::isTenantLoaded)
-          .collect(Collectors.toCollection(TreeSet::new));
+  private Set<Integer> findTenants(Call call, ReadView view, GrantTarget path) {
+    String restriction = call.principal().restrictedTenant();
+    if (!restriction.isEmpty() || !path.equals(GrantTarget.root(""))) {
+      return findTenants(view, restriction.isEmpty() ? path.tenant() : restriction);
     }
-    Set<Integer> tenants = new TreeSet<>(Set.of(0));
-    view.tenantNumber(caller.restrictedTenant().isEmpty() ? path.tenant() : caller.restrictedTenant())
-        .ifPresent(tenants::add);
-    return tenants;
+    // Another tenant's missing keys must not fail the list for everyone.
+    return view.state().tenants().keySet().stream().filter(rules.store().keys()::isTenantLoaded)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Those whose policies can apply in this one. */
+  private static Set<Integer> findTenants(ReadView view, String tenant) {
+    return Stream.of("", tenant).flatMap(name -> view.tenantNumber(name).stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

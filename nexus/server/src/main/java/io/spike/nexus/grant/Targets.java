@@ -116,6 +116,12 @@ record Targets(EventStore store, Call call, ReadView view) {
     };
   }
 
+  /** A hint for a misspelled path, for a caller who may know what is stored. */
+  Optional<String> describeIfEmpty(GrantTarget target) {
+    return Optional.of("nothing is stored at " + target + "; check its spelling")
+        .filter(_ -> !target.name().isEmpty() && mayKnowNames(target) && !exists(target));
+  }
+
   boolean exists(GrantTarget target) {
     return target.kind() == GrantTarget.Kind.TRANSIT_KEY
         ? view.tenantNumber(target.tenant())

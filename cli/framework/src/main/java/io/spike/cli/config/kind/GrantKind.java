@@ -45,7 +45,8 @@ public final class GrantKind implements ObjectKind {
   @Override
   public ObjectType type() {
     return ObjectType.EMPTY.required(FieldType.TEXT, SUBJECT, PATH).required(FieldType.oneOf(AccessLevel.wireNames()),
-        LEVEL).optional(FieldType.TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND, TimeLimitText.REASON);
+        LEVEL).optional(FieldType.NON_EMPTY_TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND)
+        .optional(FieldType.TEXT, TimeLimitText.REASON);
   }
 
   @Override

@@ -56,7 +56,8 @@ public final class PolicyKind implements ObjectKind {
     return ObjectType.IN_TENANT.required(FieldType.TEXT, "name").optional(FieldType.TEXT, GRANTEE, "group")
         .required(FieldType.TEXT, PATH).optional(FieldType.TEXT_SET, EXCLUSIONS)
         .required(FieldType.TEXT_SET, PERMISSIONS)
-        .optional(FieldType.TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND, TimeLimitText.REASON);
+        .optional(FieldType.NON_EMPTY_TEXT, TimeLimitText.UNTIL, TimeLimitText.ON_DEMAND)
+        .optional(FieldType.TEXT, TimeLimitText.REASON);
   }
 
   @Override

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The values that a field accepts. */
 public sealed interface FieldType
-    permits ObjectType, FieldType.Text, FieldType.Count, FieldType.Toggle, FieldType.ListOf, FieldType.MapOf {
+    permits ObjectType, FieldType.Text, FieldType.NonEmptyText, FieldType.Count, FieldType.Toggle, FieldType.ListOf, FieldType.MapOf {
 
   FieldType TEXT = new Text(List.of());
+  /** For an optional field whose absence gives more access, so that a template's unset variable is an error. */
+  FieldType NON_EMPTY_TEXT = new NonEmptyText();
   FieldType COUNT = new Count(Long.MAX_VALUE);
   FieldType TOGGLE = new Toggle();
   FieldType TEXT_LIST = new ListOf(TEXT, false);
@@ -42,6 +44,20 @@ public sealed interface FieldType
     @Override
     public Map<String, Object> jsonSchema() {
       return choices.isEmpty() ? Map.of("type", "string") : Map.of("enum", choices);
+    }
+  }
+
+  record NonEmptyText() implements FieldType {
+    @Override
+    public Object normalize(String path, @Nullable Object value) throws CommandException {
+      if ("".equals(value))
+        throw CommandException.usage(path + " is empty; give it a value, or remove the field.");
+      return TEXT.normalize(path, value);
+    }
+
+    @Override
+    public Map<String, Object> jsonSchema() {
+      return new TreeMap<>(Map.of("type", "string", "minLength", 1));
     }
   }
 

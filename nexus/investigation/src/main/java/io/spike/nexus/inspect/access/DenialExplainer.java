@@ -110,6 +110,8 @@ public final class DenialExplainer {
           .flatMap(
               grantee -> store.policies().lastRevocation(grantee, access.path(), permission.get(), sequence).stream())
           .max(Comparator.comparingLong(RevokedPermission::revokedAtSequence))
+          // An earlier change of a grant that has expired is not the cause.
+          .filter(_ -> closest.stream().noneMatch(near -> near.mismatch() == Explanation.Mismatch.EXPIRED))
           .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
       KnownCallers.RecordedCaller now = callers.ofRecord(id, access.login(),
           view.state().sequence());
