@@ -25,7 +25,7 @@ export async function resolveSubject(text: string | undefined, signal: AbortSign
   if (subject.includes("*") && !subject.startsWith("spiffe:")) {
     return { login: subject.includes(":") ? subject : `*:${subject}` };
   }
-  const { actor, login } = await api.resolveSubject({ subject }, { signal });
+  const { actor, login } = await api.resolveSubject({ subject, subjectAsActor: true }, { signal });
   return { actor, login };
 }
 

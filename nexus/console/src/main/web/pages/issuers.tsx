@@ -116,7 +116,10 @@ function IssuerPanel(props: {
             : {
                 Issuer: code(issuer.issuer),
                 "JWTs without iss": issuer.allowMissingIss ? "Accepted" : undefined,
-                "Expiry claim": code(issuer.ignoreWarnAfter ? "exp" : "warnafter"),
+                "Expiry claim":
+                  issuer.ignoreWarnAfter || issuer.expireAtWarnAfter
+                    ? code(issuer.ignoreWarnAfter ? "exp" : "warnafter")
+                    : "warnafter from feature level 8, exp below it",
                 "Default role": issuer.defaultRole,
                 Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
                 Audiences: issuer.audiences?.join(", "),
@@ -194,7 +197,8 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
   const block = async ({ subject = "" }: Params) => {
     const typed = prefix + subject.trim();
     // The block itself refuses a name that can match no login, and also works where this lookup does not.
-    const found = await api.resolveSubject({ subject: `${issuer.tenant ? "" : "/"}${typed}` }).catch(() => undefined);
+    const request = { subject: `${issuer.tenant ? "" : "/"}${typed}`, subjectAsActor: true };
+    const found = await api.resolveSubject(request).catch(() => undefined);
     const logins = found?.logins?.filter((login) => login.startsWith(prefix)) ?? [];
     for (const login of logins.length > 0 ? logins : [typed]) await change(api.block, "Blocked", splitLogin(login));
   };

@@ -179,6 +179,19 @@ class AuthCommandsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"revoke-tokens spiffe://spike.ist/person/bob", "revoke-tokens person:bob", "block person:bob"})
+  void nodeOfPreviousReleaseGivesIncompleteResult(String command) {
+    nexus.respond(PolicyEndpoints.RESOLVE_SUBJECT.target(), 200, "{'actor':'spiffe://spike.ist/person/bob'}")
+        .respond(AuthEndpoints.REVOKE_TOKENS.target(), 200, "{'revokedUntil':'2026-01-01T00:00:00Z'}")
+        .respond(AuthEndpoints.BLOCK_ID.target(), 200, "{'spiffeId':'spiffe://spike.ist/person/bob'}")
+        .respond(Routes.AUDIT_USES, 200, "{'copies':true}");
+    Shell.Result result = shell.run("auth " + command);
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(result.out()).doesNotContain("All tokens");
+    assertThat(result.err()).contains("after the upgrade");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"sso:*", "*:ann", "ann", "spiffe://spike.ist/a/*", "spiffe:/spike.ist/a"})
   void revokeTokensRejectsPatternsAndInvalidIds(String who) {
     assertThat(shell.run("auth revoke-tokens " + who).exitCode()).isEqualTo(ExitCode.USAGE);

@@ -198,6 +198,19 @@ class IssuerChangesIT {
   }
 
   @Test
+  void kubernetesPresetHonorsWarnAfterOnlyForNewIssuer() {
+    String create = "auth issuer create pods --preset kubernetes --audience a --bound-claim a=b --issuer "
+        + provider.url();
+
+    run(create);
+    assertThat(run("auth issuer get pods").out()).contains("warnafter");
+
+    run("auth issuer update pods --expiry-claim exp --yes");
+    run(create);
+    assertThat(run("auth issuer get pods").out()).doesNotContain("warnafter");
+  }
+
+  @Test
   void listOfAccessorsNamesRevokeTokens() {
     assertThat(nexus.sendVault("LIST", "auth/token/accessors", "", "").body()).contains("spike auth revoke-tokens");
   }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
@@ -299,6 +302,115 @@ class SubjectsIT {
     assertThat(access.tryLogIn("", "pods", "default", stale).body()).contains("has expired");
     access.run(0, "auth issuer update pods --expiry-claim exp --yes");
     access.logIn("", "pods", "default", stale);
+  }
+
+  @Test
+  void olderClientGetsOnlyFiltersThatItUnderstands() {
+    assertThat(resolveAsOlderClient("workload:old").body()).contains("\"actor\":\"" + ID + "workload/old");
+    HttpResponse<String> project = resolveAsOlderClient("github:acme/shop");
+    // The CLI of 0.4.0 takes 400 and 404 for a node without this route, and then queries the name as a login.
+    assertThat(project.statusCode()).isEqualTo(409);
+    assertThat(project.body() + project.headers()).contains("upgrade");
+  }
+
+  private static HttpResponse<String> resolveAsOlderClient(String who) {
+    return access.nexus.sendVault("POST", "acl/access?action=resolve", "{'subject':'" + who + "'}", "");
+  }
+
+  @Test
+  void renamedProjectStaysBlocked() throws Exception {
+    logIn(pipeline("before", "88", "main"));
+    run("auth block gitlab:acme/tools/before");
+    assertThat(pipeline("after", "88", "main").logIn.call()).isEmpty();
+    logIn(pipeline("unrelated", "89", "main"));
+    access.run(0, "auth unblock gitlab:acme/tools/before");
+    logIn(pipeline("after", "88", "main"));
+  }
+
+  @Test
+  void addressIsNotReportedAsBlockedWhereItIsNoSubject() {
+    access.apply(access.issuer("name: bymail, boundClaims: {email: ['*@mail.test']},"
+        + " roles: [{name: default, spiffeId: '/bymail/{email|lower|escape}'}]").replace("provider.test", "mail.test"));
+    try {
+      assertThat(access.run(ExitCode.USAGE, "auth block bymail:new@mail.test")).doesNotContain("is blocked")
+          .contains(ID + "bymail/new");
+      assertThat(access.run(ExitCode.INCOMPLETE, "auth block new@mail.test")).contains("bymail:SUBJECT");
+    } finally {
+      access.run(0, "auth issuer delete bymail --yes");
+    }
+  }
+
+  @Test
+  void personsBlockCoversUnusedCertificatesOfTenantRoles() throws Exception {
+    String pilot = "spike/pilot/scope/tenants/shop/role/pilot/";
+    Session unused = logIn(certificate(pilot + "carl"));
+    run("auth block person:carl");
+    assertThat(unused.canRead(PUBLIC)).isFalse();
+    assertThat(logIn(certificate(pilot + "carla")).canRead(PUBLIC)).isTrue();
+    assertThat(access.run(ExitCode.USAGE, "auth unblock " + ID + pilot + "carl")).contains("person:carl");
+    access.run(0, "auth unblock person:carl");
+    assertThat(unused.canRead(PUBLIC)).isTrue();
+  }
+
+  @Test
+  void earlierJwtsAreRefusedInBothFormsOfSubject() throws Exception {
+    Map<String, ?> leaked = Map.of("sub", "repo:acme@1/leak@9:ref:refs/heads/main", "repository", "acme/leak",
+        "repository_owner", "acme", "iat", Instant.now().minusSeconds(60).getEpochSecond());
+    access.logIn("", "github", "default", leaked);
+    access.run(0, "auth revoke-tokens github:repo:acme/leak:ref:refs/heads/main --refuse-earlier-jwts");
+    assertThat(access.tryLogIn("", "github", "default", leaked).body()).contains("are revoked");
+  }
+
+  @Test
+  void tenantLearnsNoOtherNameOfSystemLogin() throws Exception {
+    logIn(person("opaque", "eve"));
+    for (String address : List.of("private@corp.test", "ceo@corp.test"))
+      access.logIn("", "sso", "default", Map.of("sub", "u-secret", "email", address));
+
+    for (String who : List.of("sso:ceo@corp.test", "ceo@corp.test")) {
+      try (SpikeClient pilot = access.nexus.client("spike/pilot/scope/tenants/shop")) {
+        assertThat(pilot.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest(who)).toString())
+            .doesNotContain("private@", "u-secret");
+      }
+    }
+  }
+
+  @Test
+  void laterIssuerListsBlocksOfDeletedOne() throws Exception {
+    access.run(0, "tenant create later");
+    String people = "tenant: later, subjectClaim: email, roles: [{name: default, spiffeId: '/tenant/later/{sub}'}]";
+    String jobs = "tenant: later, roles: [{name: default, spiffeId: '/tenant/later/ci/{project_id}'}]";
+    Map<String, ?> job = Map.of("sub", "project_path:acme/gone:ref_type:branch:ref:main", "project_id", "5",
+        "project_path", "acme/gone");
+    access.apply(access.issuer("name: team, " + people), access.issuer("name: ci, " + jobs));
+    for (String login : List.of("team:gone@corp.test", "ci:acme/gone")) {
+      run("auth block tenants/later/" + login);
+      access.run(0, "auth issuer delete --tenant later --yes " + login.substring(0, login.indexOf(':')));
+    }
+
+    access.apply(access.issuer("name: team2, " + people), access.issuer("name: ci2, " + jobs));
+
+    assertThat(access.run(0, "auth issuer get team2 --tenant later")).contains("gone@corp.test");
+    assertThat(access.tryLogIn("later", "ci2", "default", job).body()).contains("blocked");
+    access.run(0, "auth unblock tenants/later/ci2:acme/gone");
+    access.apply(access.issuer("name: ci3, " + jobs));
+    access.logIn("later", "ci3", "default", job);
+    for (String issuer : List.of("team2", "ci2", "ci3"))
+      access.run(0, "auth issuer delete --tenant later --yes " + issuer);
+  }
+
+  @Test
+  void clusterAtLevel7KeepsItsProtectionsAndSaysWhatIsMissing(@TempDir Path data) throws Exception {
+    try (RealNexus held = RealNexus.atFeatureLevel(data, 7)) {
+      held.run("auth issuer create approle --approle", "auth role put approle web --spiffe-id /apps/web");
+      held.shell().run("auth block approle:web");
+      assertThat(held.shell().run("auth issuer delete approle --yes").err()).contains("spike auth unblock");
+      assertThat(held.shell().run("auth issuer get approle").exitCode()).isZero();
+      assertThat(AccessFixture.expect(ExitCode.INCOMPLETE, held.shell().run("auth revoke-tokens " + ID + "apps/web")))
+          .doesNotContain("All tokens");
+      assertThat(AccessFixture.expect(ExitCode.INCOMPLETE, held.shell().run("auth block person:bob")))
+          .contains("tenant or folder");
+    }
   }
 
   private static Shell.Result run(String command) {

@@ -103,7 +103,11 @@ final class IncidentOpen extends ClusterVerb {
         scan = calls.get(opened.id());
         List<String> logins = loginsToBlock(parsed, console, scan);
         for (String login : logins)
-          isBlocked &= block(client, console, login, opened.id());
+          isBlocked &= block(client, console, login, AuditSubject.isLogin(login), opened.id());
+        // The items lack the person's unused certificates for tenants and folders.
+        String who = parsed.arguments().getFirst();
+        if (who.startsWith("person:") && logins.stream().anyMatch(AuditSubject::isId))
+          isBlocked &= block(client, console, who, false, opened.id());
         scan = logins.isEmpty() ? scan : calls.get(opened.id());
       }
       printer.print(scan, false);
@@ -150,8 +154,9 @@ final class IncidentOpen extends ClusterVerb {
   }
 
   /** Returns the warnings. */
-  private static List<String> sendBlock(SpikeClient client, String who, String incident) throws CommandException {
-    if (!AuditSubject.isLogin(who))
+  private static List<String> sendBlock(SpikeClient client, String who, boolean isLogin, String incident)
+      throws CommandException {
+    if (!isLogin)
       return client.call(AuthEndpoints.BLOCK_ID, new BlockIdRequest(who, incident)).warnings();
     BlockLoginRequest named = LoginArgument.parse(who);
     return client
@@ -160,9 +165,9 @@ final class IncidentOpen extends ClusterVerb {
   }
 
   /** One refusal must not leave the other logins open. */
-  private static boolean block(SpikeClient client, Console console, String login, String incident) {
+  private static boolean block(SpikeClient client, Console console, String login, boolean isLogin, String incident) {
     try {
-      sendBlock(client, login, incident).forEach(warning -> console.notice("warning: " + warning));
+      sendBlock(client, login, isLogin, incident).forEach(warning -> console.notice("warning: " + warning));
       console.notice("blocked " + login);
       return true;
     } catch (SpikeException | CommandException e) {

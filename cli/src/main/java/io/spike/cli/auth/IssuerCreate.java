@@ -9,8 +9,10 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The {@code spike auth issuer create} command: registers a trusted JWT issuer, so that its users can log in. */
@@ -80,8 +82,16 @@ final class IssuerCreate extends ClusterVerb {
       String nextStep = roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
           : "Role 'default' logs callers in as " + spiffeId;
-      writer.create(desired, nextStep);
+      boolean isForPods = preset == IssuerPreset.KUBERNETES && !parsed.has(IssuerFlags.EXPIRY_CLAIM);
+      writer.create(isForPods ? withWarnAfter(client, desired) : desired, nextStep);
       return ExitCode.OK;
     };
+  }
+
+  /** Below feature level 8, that is not the default. A script that repeats the creation keeps the stored setting. */
+  private static Issuer withWarnAfter(SpikeClient client, Issuer desired) {
+    Optional<Issuer> stored = IssuerLookup.find(client, desired.tenant(), desired.name());
+    return desired.toBuilder().expireAtWarnAfter(stored.map(Issuer::expireAtWarnAfter).orElse(true))
+        .ignoreWarnAfter(stored.filter(Issuer::ignoreWarnAfter).isPresent()).build();
   }
 }

@@ -55,7 +55,7 @@ final class LoginBlocking extends ClusterVerb {
       Set<String> incidents = new LinkedHashSet<>();
       if (!targets.subject.spiffeIds().isEmpty())
         targets.apply(String.join(", ", targets.subject.spiffeIds()), !isBlock,
-            () -> incidents.add(changeIds(client, console, who)));
+            () -> incidents.add(changeIds(client, console, targets, who)));
       for (String login : targets.subject.logins())
         targets.apply(login, !isBlock, () -> incidents.add(changeLogin(client, console, login)));
       int exitCode = targets.finish();
@@ -68,13 +68,18 @@ final class LoginBlocking extends ClusterVerb {
   }
 
   /** Returns the incident's ID. */
-  private String changeIds(SpikeClient client, Console console, String who) {
+  private String changeIds(SpikeClient client, Console console, SubjectTargets targets, String who) {
     BlockIdResponse response = client.call(isBlock ? AuthEndpoints.BLOCK_ID : AuthEndpoints.UNBLOCK_ID,
         new BlockIdRequest(who, ""));
     Stream.concat(Stream.of(response.spiffeId()), response.otherIds().stream())
         .forEach(id -> console.out().println("SPIFFE ID '" + EscapedIds.toReadable(id) + (isBlock
             ? "' is blocked, and its tokens are revoked."
             : "' is unblocked. All its unexpired certificates work again.")));
+    if (isBlock && response.coversTenantRoles())
+      console.out().println("That name is also blocked as the pilot or auditor of any tenant or folder.");
+    else if (isBlock && who.startsWith("person:"))
+      targets.addGap("only the listed IDs are blocked, and no other certificate with this name, such as one for a tenant"
+          + " or folder; repeat this after the upgrade");
     response.warnings().forEach(warning -> console.notice("warning: " + warning));
     return response.incident();
   }

@@ -69,10 +69,10 @@ final class RevokeTokens extends ClusterVerb {
       for (String login : Stream.concat(subject.logins().stream(), subject.coveredLogins().stream()).toList()) {
         if (done.add(login))
           targets.apply(login, false,
-              () -> revokeByLogin(client, console, login, refusesJwts, done).ifPresent(refusals::add));
+              () -> revokeByLogin(client, console, targets, login, refusesJwts, done).ifPresent(refusals::add));
       }
       for (String id : subject.spiffeIds())
-        targets.apply(id, false, () -> revokeById(client, console, id));
+        targets.apply(id, false, () -> revokeById(client, console, targets, id));
       int exitCode = targets.finish();
       printNextSteps(console, who, !subject.logins().isEmpty(), refusals);
       return exitCode;
@@ -92,25 +92,29 @@ final class RevokeTokens extends ClusterVerb {
     };
   }
 
-  private static void revokeById(SpikeClient client, Console console, String id) {
+  private static void revokeById(SpikeClient client, Console console, SubjectTargets targets, String id) {
     RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS, new RevokeTokensRequest(id, "", "", ""));
-    console.out().println("All tokens of '" + id + "' are revoked.");
-    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+    console.out().println((response.coversLogins() ? "All tokens of '" : "The tokens from SVIDs of '") + id
+        + "' are revoked.");
+    if (!response.coversLogins())
+      targets.addGap("tokens that issuers gave a SPIFFE ID may still work; name each login too, or repeat this after"
+          + " the upgrade");
   }
 
   /** Adds the account's other logins to {@code done}, and returns the time up to which JWTs are refused. */
-  private static Optional<Instant> revokeByLogin(SpikeClient client, Console console, String login, boolean refusesJwts,
-      Set<String> done) throws CommandException {
+  private static Optional<Instant> revokeByLogin(SpikeClient client, Console console, SubjectTargets targets,
+      String login, boolean refusesJwts, Set<String> done) throws CommandException {
     BlockLoginRequest names = LoginArgument.parse(login);
     RevokeTokensResponse response = client.call(AuthEndpoints.REVOKE_TOKENS,
         new RevokeTokensRequest("", names.tenant(), names.issuer(), names.subject(), refusesJwts));
-    console.out().println("All tokens of login '" + login + "' are revoked.");
+    console.out().println((response.warnings().isEmpty() ? "All tokens" : "Tokens") + " of login '" + login
+        + "' are revoked.");
     for (String subject : response.otherSubjects()) {
       String other = login.substring(0, login.indexOf(':') + 1) + subject;
       done.add(other);
       console.out().println("The same account has used '" + other + "', whose tokens are revoked too.");
     }
-    response.warnings().forEach(warning -> console.notice("warning: " + warning));
+    response.warnings().forEach(targets::addGap);
     return Optional.ofNullable(response.jwtsRefusedUntil());
   }
 

@@ -11,7 +11,9 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.identity.SpiffeId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a block or a revocation to all that the server finds for a subject. One failure must not leave the rest open. */
@@ -24,12 +26,14 @@ final class SubjectTargets {
   final ResolveSubjectResponse subject;
   private final Console console;
   private final List<String> failures = new ArrayList<>();
+  private final Set<String> gaps = new LinkedHashSet<>();
   private @Nullable SpikeException firstFailure;
   private boolean hasSucceeded;
 
   private SubjectTargets(ResolveSubjectResponse subject, Console console) {
     this.subject = subject;
     this.console = console;
+    subject.gaps().forEach(gap -> gaps.add(gap.message()));
   }
 
   /** Rejects what needs no server to be rejected. */
@@ -68,7 +72,16 @@ final class SubjectTargets {
     // A node of the previous release returns only a filter.
     if (subject.login().contains("*"))
       throw CommandException.usage("the cluster must be upgraded for this name; write a login as ISSUER:SUBJECT.");
-    return new SubjectTargets(literal(subject.actor(), subject.login()), console);
+    SubjectTargets targets = new SubjectTargets(literal(subject.actor(), subject.login()), console);
+    if (!isLifting)
+      targets.addGap("the node is not upgraded yet, so this may not cover the subject's other logins and certificates,"
+          + " or a CI project's jobs; repeat this after the upgrade");
+    return targets;
+  }
+
+  /** Notes what a change does not cover. */
+  void addGap(String message) {
+    gaps.add(message);
   }
 
   private static ResolveSubjectResponse literal(String id, String login) {
@@ -93,7 +106,7 @@ final class SubjectTargets {
     if (!hasSucceeded && firstFailure != null)
       throw firstFailure;
     failures.forEach(console::notice);
-    subject.gaps().forEach(gap -> console.notice("incomplete: " + gap.message()));
-    return !failures.isEmpty() ? ExitCode.CHANGES : subject.gaps().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
+    gaps.forEach(gap -> console.notice("incomplete: " + gap));
+    return !failures.isEmpty() ? ExitCode.CHANGES : gaps.isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 }

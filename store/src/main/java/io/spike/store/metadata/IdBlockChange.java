@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Blocks or unblocks one exact SPIFFE ID.
+ * Blocks or unblocks one exact SPIFFE ID or, from feature level 8, {@code person:NAME} under the roles of all tenants.
  *
  * @param time nanoseconds since 1970, by the clock of the node that wrote it
  */

@@ -19,6 +19,7 @@ import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.subject.SubjectName;
 import io.spike.store.EventStore;
 import io.spike.store.StoredIdBlocks;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.IdBlockChange;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
@@ -28,6 +29,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Blocks, unblocks and lists SPIFFE IDs. Thread-safe. */
 public final class IdBlocks {
@@ -74,17 +76,29 @@ public final class IdBlocks {
     return Credential.TOKEN_ROLES.containsAll(holder.roles());
   }
 
+  /** The key that stands for a person's IDs under the roles of tenants and folders; empty for others, and below level 8. */
+  public Optional<String> personKey(SubjectName name) {
+    return name instanceof SubjectName.Holder holder && holder.isPerson()
+        && store.state().requireCluster().featureLevel() >= FeatureLevel.LASTING_BLOCKS
+            ? Optional.of(StoredIdBlocks.personKey(holder.id().path().substring(holder.id().path().lastIndexOf('/') + 1)))
+            : Optional.empty();
+  }
+
   /** Blocks none if one cannot be blocked. Returns false if all were blocked already. */
-  public Result<Boolean> block(Call call, List<SpiffeId> ids) throws Exception {
+  public Result<Boolean> block(Call call, SubjectName name, List<SpiffeId> ids) throws Exception {
     for (SpiffeId id : ids) {
       requireBlockable(call, id);
     }
     Result<Boolean> result = new Result<>(false, store.state().position());
-    for (SpiffeId id : ids) {
+    for (String id : keysOf(name, ids)) {
       boolean hasChanged = result.value();
-      result = setBlocked(call, id.toString(), true).map(isChanged -> isChanged || hasChanged);
+      result = setBlocked(call, id, true).map(isChanged -> isChanged || hasChanged);
     }
     return result;
+  }
+
+  private List<String> keysOf(SubjectName name, List<SpiffeId> ids) {
+    return Stream.concat(ids.stream().map(SpiffeId::toString), personKey(name).stream()).toList();
   }
 
   private void requireBlockable(Call call, SpiffeId id) throws Exception {
@@ -104,15 +118,20 @@ public final class IdBlocks {
   }
 
   /** Returns those that have ever been blocked, of which there must be one. */
-  public Result<List<SpiffeId>> unblock(Call call, List<SpiffeId> ids) throws Exception {
+  public Result<List<SpiffeId>> unblock(Call call, SubjectName name, List<SpiffeId> ids) throws Exception {
     reader.catchUp(call.deadline());
+    Optional<String> wider = StoredIdBlocks.coveringKey(ids.getFirst().toString())
+        .filter(store.idBlocks()::isKnownToBeBlocked);
+    if (wider.isPresent()) {
+      throw Failure.badRequest("the block of " + wider.get() + " covers this ID; unblock that instead");
+    }
     List<SpiffeId> known = ids.stream().filter(id -> store.idBlocks().latestChange(id.toString()).isPresent()).toList();
     if (known.isEmpty()) {
       throw Failure.notFound("this SPIFFE ID was never blocked; 'spike auth blocked-ids' lists the blocked ones");
     }
     Result<Boolean> result = new Result<>(false, store.state().position());
-    for (SpiffeId id : known) {
-      result = setBlocked(call, id.toString(), false);
+    for (String id : keysOf(name, known)) {
+      result = setBlocked(call, id, false);
     }
     return result.map(_ -> known);
   }
@@ -122,8 +141,8 @@ public final class IdBlocks {
     reader.catchUp(call.deadline());
     return updater.update(Cause.sideEffect(call), () -> {
       StoredRecord<IdBlockChange> head = store.metadata().read(SYSTEM, RecordKind.ID_BLOCKS, "");
-      Optional<IdBlockChange> last = store.idBlocks().latestChange(id);
-      if (last.filter(change -> change.isBlocked() == isBlocked).isPresent()) {
+      Optional<IdBlockChange> last = store.idBlocks().ownChange(id);
+      if (last.filter(IdBlockChange::isBlocked).isPresent() == isBlocked) {
         return Plan.unchanged(false);
       }
       // A node with a slow clock must not revive tokens from before the block.

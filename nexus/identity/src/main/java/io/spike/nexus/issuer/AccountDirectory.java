@@ -68,12 +68,18 @@ public final class AccountDirectory {
     return PERSONAL_CLAIMS.contains(claim) || (!claim.equals("sub") && !issuer.clientId().isEmpty());
   }
 
-  /** Throws if the account has used a subject that is blocked, or too many. This node must have caught up. */
+  /** Throws if the account or CI project has used a name that is blocked, or too many. This node must have caught up. */
   public void requireAdmitted(TrustedIssuer issuer, TrustedIssuer.Identity login) throws InvalidJwtException {
     SortedSet<String> subjects = knownSubjects(issuer, login);
     if (subjects.stream().anyMatch(issuer::isBlocked)) {
       throw new InvalidJwtException(
           "this account is blocked under a name that it has used; an administrator can run 'spike auth unblock'")
+          .withValidSignature(login.subject());
+    }
+    if (!login.projectId().isEmpty() && issuer.definition().blockedSubjects().stream().filter(CiService::isProjectPath)
+        .anyMatch(path -> projectIds(issuer.definition(), path).contains(login.projectId()))) {
+      throw new InvalidJwtException(
+          "this project is blocked under a path that it has used; an administrator can run 'spike auth unblock'")
           .withValidSignature(login.subject());
     }
     if (subjects.size() > MAX_LINKS) {

@@ -485,6 +485,11 @@ public final class Issuers {
     int number = requireTenantWithKeys(tenantOf(call, tenant));
     Optional<TrustedIssuer> deleted = registry.find(tenantOf(call, tenant), name);
     if (deleted.isPresent()) {
+      if (!deleted.get().definition().blockedSubjects().isEmpty()
+          && store.state().requireCluster().featureLevel() < FeatureLevel.LASTING_BLOCKS) {
+        throw Failure.badRequest("below feature level " + FeatureLevel.LASTING_BLOCKS + ", deleting this issuer would lift"
+            + " its blocks; delete its roles until the upgrade is finished, or run 'spike auth unblock' first");
+      }
       copyInheritedBlocks(call, number, deleted.get().definition());
     }
     try {

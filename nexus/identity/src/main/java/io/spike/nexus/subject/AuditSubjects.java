@@ -5,6 +5,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.issuer.CiService;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,14 +14,25 @@ public record AuditSubjects(SubjectResolver resolver) {
   /** One ID or login pattern if that is enough, because only such a query can use an index or be proved. */
   public ResolveSubjectResponse describe(String text, ResolvedSubject subject) {
     String id = onlyId(subject).orElse("");
-    String login = onlyPattern(subject).orElse("");
+    List<ResolvedSubject.Login> shown = subject.logins().stream().filter(each -> mayShow(each.name(), text)).toList();
+    String login = onlyPattern(subject).filter(_ -> shown.equals(subject.logins())).orElse("");
     return new ResolveSubjectResponse(id.isEmpty() && login.isEmpty() ? text.strip() : id, login, null,
-        subject.ids().stream().map(SpiffeId::toString).toList(), names(subject, false), names(subject, true),
-        subject.gaps(), subject.obstacle());
+        subject.ids().stream().map(SpiffeId::toString).toList(), names(shown, false), names(shown, true),
+        subject.gaps(), shown.isEmpty() && !subject.logins().isEmpty()
+            ? "a pilot can name only the logins of its tenant's issuers; write tenants/TENANT/ISSUER:SUBJECT"
+            : subject.obstacle());
   }
 
-  private static List<String> names(ResolvedSubject subject, boolean isCovered) {
-    return subject.logins().stream().filter(login -> login.isCovered() == isCovered)
+  /** A tenant must not learn the account or the other addresses of a system issuer's login. */
+  private boolean mayShow(IssuerScopedName login, String text) {
+    String typed = text.strip().toLowerCase(Locale.ROOT);
+    String name = login.name().toLowerCase(Locale.ROOT);
+    return !resolver.issuers().isForeign(login.tenant()) || typed.equals(name) || typed.endsWith(":" + name)
+        || LoginClaims.isServiceAccount(name);
+  }
+
+  private static List<String> names(List<ResolvedSubject.Login> logins, boolean isCovered) {
+    return logins.stream().filter(login -> login.isCovered() == isCovered)
         .map(login -> login.name().toString()).toList();
   }
 

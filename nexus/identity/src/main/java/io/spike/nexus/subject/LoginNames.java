@@ -89,11 +89,14 @@ record LoginNames(IssuerView issuer, RecordedLogins recorded) {
     }
     boolean isOtherKind = issuer.isForPeople()
         && (LoginClaims.isServiceAccount(name) || (issuer.namesPeople() && CiService.isProjectPath(name)));
-    boolean isAddressAmongNumbers = isSub && LoginClaims.isAddress(name) && !recorded.at(issuer).isEmpty()
-        && recorded.at(issuer).stream().noneMatch(login -> login.subject().contains("@")) && hasOpaqueLogins()
+    boolean isAddressAmongNumbers = isSub && LoginClaims.isAddress(name) && recorded.isAvailable()
+        && recorded.at(issuer).stream().noneMatch(login -> login.subject().contains("@"))
         && LoginClaims.isForPeople(issuer);
+    String otherWay = issuer.roles().stream().filter(role -> isAddressAmongNumbers && !role.isPrivileged())
+        .flatMap(role -> LoginClaims.of(issuer, name).ownId(role).stream()).map(id -> ", or name its SPIFFE ID, " + id)
+        .findFirst().orElse("");
     return formUnless(!isOtherKind && !isAddressAmongNumbers, "it names logins by the claim '" + claim
-        + "'; find the subject with 'spike audit query --group-by login'");
+        + "'; find the subject with 'spike audit query --group-by login'" + otherWay);
   }
 
   private static Optional<String> formUnless(boolean isValid, String form) {

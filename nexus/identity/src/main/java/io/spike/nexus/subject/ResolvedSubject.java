@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The logins and SPIFFE IDs that a name stands for, and what is not known about it. Only its resolver changes it. */
 public final class ResolvedSubject {
@@ -21,6 +22,7 @@ public final class ResolvedSubject {
   /** By their names in lower case. */
   private final Map<String, Login> logins = new LinkedHashMap<>();
   private final Set<AuditGap> gaps = new LinkedHashSet<>();
+  private final Set<AuditGap> gapsInFutureLogins = new LinkedHashSet<>();
   private String nameAtAnyIssuer = "";
   private String obstacle = "";
 
@@ -38,7 +40,7 @@ public final class ResolvedSubject {
 
   /** Why it may have further logins or IDs. */
   public List<AuditGap> gaps() {
-    return List.copyOf(gaps);
+    return Stream.concat(gaps.stream(), gapsInFutureLogins.stream()).toList();
   }
 
   /** The gaps that a search of the audit records would not report by itself. */
@@ -84,6 +86,11 @@ public final class ResolvedSubject {
 
   void addGap(String reason, String tenant, String message) {
     gaps.add(new AuditGap(reason, tenant, message));
+  }
+
+  /** It matters to a block, but hides no record. */
+  void addGapInFutureLogins(String tenant, String message) {
+    gapsInFutureLogins.add(new AuditGap(AuditGap.IDENTITY_UNKNOWN, tenant, message));
   }
 
   void setNameAtAnyIssuer(String name) {

@@ -129,14 +129,14 @@ public record SubjectResolver(VisibleIssuers issuers, RecordedLogins recorded) {
     for (IssuerView other : issuers.reaching(isSystem ? issuers.tenants() : List.of(issuer.tenant()))) {
       if ((isSystem || !other.tenant().isEmpty()) && LoginClaims.mayAlsoUse(issuer, name, other)) {
         LoginNames there = new LoginNames(other, recorded);
-        boolean inherits = !isProject && issuer.passesBlocksTo(other);
-        // A tenant must not learn an address that has not logged in there. A shared ID's records show only its last subject.
+        boolean inherits = !isProject && issuer.passesBlocksTo(other) && !issuers.isForeign(issuer.tenant());
+        // A tenant must not learn a name that has not logged in there. A shared ID's records show only its last subject.
         (isProject ? List.of(name) : issuer.subjectsAt(other, name)).stream()
             .filter(subject -> isProject
                 ? there.isAdmitted(name)
                 : there.isKnown(subject)
                     || (inherits && !subject.contains("@") && there.isAdmitted(subject) && there.hasOpaqueLogins()))
-            .forEach(subject -> found.add(other.qualify(subject), inherits && !issuers.isForeign(issuer)));
+            .forEach(subject -> found.add(other.qualify(subject), inherits));
       }
     }
     if (isSystem) {
@@ -175,16 +175,26 @@ public record SubjectResolver(VisibleIssuers issuers, RecordedLogins recorded) {
     }
     for (IssuerView issuer : all) {
       LoginNames names = new LoginNames(issuer, recorded);
-      if (LoginClaims.isForPeople(issuer) && names.isAdmitted(address) && names.hasOpaqueLogins()
+      if (LoginClaims.isForPeople(issuer) && names.isAdmitted(address)
           && found.logins().stream().map(ResolvedSubject.Login::name).noneMatch(
               login -> login.equals(issuer.qualify(login.name()))
                   && (!login.name().equalsIgnoreCase(address) || names.isKnown(address)))
           && (isOwn(issuer) || issuers.reaching(List.of()).stream().anyMatch(issuer::sharesProviderWith))) {
-        found.addGap(AuditGap.SUBJECT_UNRESOLVED, issuer.tenant(), "issuer " + issuer + " records logins by the claim '"
-            + issuer.subjectClaim() + "', so it is unknown whether one is this person's; name it as " + issuer
-            + ":SUBJECT");
+        String cause = "issuer " + issuer + " records logins by the claim '" + issuer.subjectClaim() + "', so ";
+        if (names.hasOpaqueLogins()) {
+          found.addGap(AuditGap.SUBJECT_UNRESOLVED, issuer.tenant(),
+              cause + "it is unknown whether one is this person's; name it as " + issuer + ":SUBJECT");
+        } else if (!issuer.namesPeople() && !inheritsBlock(found, issuer)) {
+          found.addGapInFutureLogins(issuer.tenant(),
+              cause + "a first login there is not covered; name it as " + issuer + ":SUBJECT, or by its SPIFFE ID");
+        }
       }
     }
+  }
+
+  private boolean inheritsBlock(ResolvedSubject found, IssuerView target) {
+    return found.logins().stream().flatMap(login -> issuers.find(login.name()).stream())
+        .anyMatch(source -> source.namesPeople() && source.passesBlocksTo(target));
   }
 
   private boolean isOwn(IssuerView issuer) {

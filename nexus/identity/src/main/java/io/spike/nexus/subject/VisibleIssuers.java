@@ -89,9 +89,9 @@ public final class VisibleIssuers {
     return tenants().stream().filter(tenant -> !callers.canRead(tenant)).toList();
   }
 
-  /** Whether the issuer is outside the tenant to which the caller is confined. */
-  boolean isForeign(IssuerView issuer) {
-    return caller.scope().isPresent() && !issuer.tenant().equals(callerTenant());
+  /** Whether this tenant's issuers are outside the tenant to which the caller is confined. */
+  boolean isForeign(String tenant) {
+    return caller.scope().isPresent() && !tenant.equals(callerTenant());
   }
 
   Roles trustRoots() {

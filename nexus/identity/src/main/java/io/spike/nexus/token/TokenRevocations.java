@@ -84,10 +84,10 @@ public final class TokenRevocations {
     if (call.principal().scope().isPresent()) {
       limiter.acquire(countRequest(call, tenant).number());
     }
+    List<String> warnings = warningAboutOldNodes("that issuers gave this ID");
     return advance(call, () -> List.of(StoredCutoff.read(store, id)),
         new EntryLifetime(Clocks.nanos(clock) + ID_CUTOFF_NANOS, ID_CUTOFF_NANOS))
-        .map(
-            time -> new RevokeTokensResponse(time, List.of(), warningAboutOldNodes("that issuers gave this ID"), null));
+        .map(time -> new RevokeTokensResponse(time, List.of(), warnings, null, null, warnings.isEmpty()));
   }
 
   private List<String> warningAboutOldNodes(String tokens) {

@@ -9,6 +9,7 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.CiService;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.TrustedIssuer;
@@ -156,7 +157,12 @@ public final class Tokens {
 
   /** The time of issue up to which the login's JWTs are refused, in this node's state. */
   public Optional<Instant> jwtsRefusedUntil(IssuerScopedName login) throws TenantClosedException {
-    return StoredCutoff.read(store, RecordKind.JWT_CUTOFF, login).time();
+    List<Instant> cutoffs = new ArrayList<>();
+    for (String name : CiService.namesOf(login.name())) {
+      StoredCutoff.read(store, RecordKind.JWT_CUTOFF, new IssuerScopedName(login.tenant(), login.issuer(), name)).time()
+          .ifPresent(cutoffs::add);
+    }
+    return cutoffs.stream().max(Instant::compareTo);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.spike.nexus.inspect.access;
 
+import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
+import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.ResolveSubjectResponse;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
@@ -32,9 +34,20 @@ public record SubjectLookup(AuditTrail trail, AccessRules rules, LogReader reade
   /** A name, what it stands for, and the same for clients. */
   public record Found(SubjectName name, ResolvedSubject subject, ResolveSubjectResponse response) {}
 
-  public Result<ResolveSubjectResponse> describe(Call call, String text) throws Exception {
-    ResolveSubjectResponse response = find(call, text).response;
+  public Result<ResolveSubjectResponse> describe(Call call, ResolveSubjectRequest request) throws Exception {
+    Found found = find(call, request.subject());
+    if (found.name instanceof SubjectName.Holder holder && holder.isPerson()) {
+      // Only the records show a certificate for a tenant's role, which may have got a token a moment ago.
+      var _ = flushJournals.call();
+      found = find(call, request.subject());
+    }
+    ResolveSubjectResponse response = found.response;
     call.permissions().authorize(rules.store().state());
+    if (!request.subjectAsActor() && !response.actor().isEmpty() && !response.actor().startsWith("spiffe://")) {
+      // Not 400, after which the CLI of 0.4.0 would query the name as one login, and miss the others.
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "no single SPIFFE ID or login selects all records of this subject;"
+          + " upgrade the CLI, or set subjectAsActor in the request");
+    }
     return new Result<>(response, rules.store().state().position());
   }
 

@@ -37,6 +37,6 @@ public final class AccessRoutes {
         route(PolicyEndpoints.REVOKE_ACCESS, grants::revoke).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.LIST_ACCESS, lists::list).authorizedOn(ReservedPaths.ACL)
             .auditedAs(request -> request.path().isEmpty() ? ReservedPaths.ACL : request.path()),
-        route(PolicyEndpoints.RESOLVE_SUBJECT, (call, request) -> subjects.describe(call, request.subject())));
+        route(PolicyEndpoints.RESOLVE_SUBJECT, subjects::describe));
   }
 }
