@@ -180,7 +180,7 @@ class AccessCommandsIT {
     access.run(0, "access grant ann@reads.test tenants/reads/ --as reader");
     assertThat(access.canRead(access.logIn("ann@reads.test"), "tenants/reads/app/db")).isTrue();
     assertThat(access.run(0, "access list ann@reads.test tenants/reads/ --csv"))
-        .containsPattern("\r\nann@reads.test,,,tenants/reads/app/db,,,\\d{4}-[^,]+,read,,,\r\n");
+        .containsPattern("\r\nann@reads.test,,,tenants/reads/app/db,,,,,,\\d{4}-[^,]+,read,,,\r\n");
   }
 
   @Test
