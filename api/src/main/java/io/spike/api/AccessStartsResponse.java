@@ -21,6 +21,7 @@ public record AccessStartsResponse(List<AccessStart> starts, @OmitEmpty List<Str
    * @param grant the name of the on-demand grant's policy
    */
   @Json
-  public record AccessStart(Instant time, String subject, String level, String path, Instant until, boolean running, String reason,
+  public record AccessStart(Instant time, String subject, String level, String path, Instant until, boolean running,
+      String reason,
       String grant) {}
 }

@@ -236,7 +236,8 @@ class TimeLimitedAccessIT {
     assertThat(access.canRead(ann, "prod/db")).isFalse();
     assertThat(access.run(0, "audit rotation-debt --path prod/")).as("she can start it again")
         .doesNotContain("ann@sso.test");
-    assertThat(access.run(0, "access list prod/ --starts")).containsSubsequence("sso:ann@sso.test", "ended", "second", "ended", "first");
+    assertThat(access.run(0, "access list prod/ --starts")).containsSubsequence("sso:ann@sso.test", "ended", "second",
+        "ended", "first");
     runAs(ann, ExitCode.DENIED, "access list prod/ --starts");
   }
 
@@ -256,7 +257,8 @@ class TimeLimitedAccessIT {
     String withoutGroup = access.logIn("kim@sso.test", "other");
     assertThat(List.of(access.canRead(token, "tenants/pay/db"), access.canRead(withoutGroup, "tenants/pay/db")))
         .containsOnly(false);
-    assertThat(access.run(0, "access list tenants/pay/")).contains("inactive: its holder is no longer in group:sso:shift");
+    assertThat(access.run(0, "access list tenants/pay/"))
+        .contains("inactive: its holder is no longer in group:sso:shift");
     assertThat(access.nexus.shell("sso/kim_40sso.test").run("secret get tenants/pay/db").exitCode()).isNotZero();
 
     token = access.logIn("kim@sso.test", "shift");

@@ -91,8 +91,10 @@ record GrantStatus(ScanContext scan) {
       return Status.resolved(name, detail, scan.evidence("the policy's access has ended", 0));
     }
     if (start.isPresent() && !start.get().subject().isEmpty()) {
-      return Status.exposed(name, detail + ", which lasts" + start.get().period().describe() + " unless its login is blocked",
-          "spike access revoke " + ShellWord.of(start.get().subject()) + " " + ShellWord.of(start.get().target().toString()));
+      return Status.exposed(name,
+          detail + ", which lasts" + start.get().period().describe() + " unless its login is blocked",
+          "spike access revoke " + ShellWord.of(start.get().subject()) + " "
+              + ShellWord.of(start.get().target().toString()));
     }
     boolean stillGrants = item.finding.entries().stream()
         .map(each -> scan.store().policies().version(tenant, policy, scan.names().header(each).version(), each))

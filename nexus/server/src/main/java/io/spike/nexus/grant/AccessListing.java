@@ -212,7 +212,8 @@ final class AccessListing {
     }
     String group = policy.text().period().requiredGroup();
     return rules.store().history().descriptor(policy.sequence()).filter(start -> !start.login().isEmpty())
-        .map(start -> rules.callers().ofRecord(SpiffeId.parse(start.actor()), start.login(), view.position().sequence()))
+        .map(
+            start -> rules.callers().ofRecord(SpiffeId.parse(start.actor()), start.login(), view.position().sequence()))
         .flatMap(caller -> {
           if (!caller.canAuthenticate()) {
             // Without a group, any other credential with that ID has the access too.

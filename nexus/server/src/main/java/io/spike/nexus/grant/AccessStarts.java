@@ -92,6 +92,7 @@ public record AccessStarts(LogReader reader, AccessRules rules) {
         .filter(policy -> policy.sequence() == write.sequence() && active.stateOf(policy) == PolicyState.IN_FORCE)
         .isPresent();
     return new AccessStart(Clocks.instant(write.logTime()), subject, start.level().wire(), start.target().toString(),
-        Objects.requireNonNull(period.end()), isRunning, period.reason(), Objects.requireNonNull(period.source()).name());
+        Objects.requireNonNull(period.end()), isRunning, period.reason(),
+        Objects.requireNonNull(period.source()).name());
   }
 }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The values that a field accepts. */
 public sealed interface FieldType
-    permits ObjectType, FieldType.Text, FieldType.NonEmptyText, FieldType.Count, FieldType.Toggle, FieldType.ListOf, FieldType.MapOf {
+    permits ObjectType, FieldType.Text, FieldType.NonEmptyText, FieldType.Count, FieldType.Toggle, FieldType.ListOf,
+    FieldType.MapOf {
 
   FieldType TEXT = new Text(List.of());
   /** For an optional field whose absence gives more access, so that a template's unset variable is an error. */
