@@ -11,6 +11,10 @@ import { useLoad } from "../lib/load";
 import { splitLogin } from "../lib/subjects";
 import { count, sentence } from "../lib/text";
 
+const TENANT_ROLES_NOT_BLOCKED =
+  "only the listed IDs are blocked, and no other certificate with this name, such as one for a tenant or folder;" +
+  " block the person again after the upgrade";
+
 /** Returns the warnings. A failure is one too, so that it does not leave the other logins unblocked. */
 async function block(login: string, incident: string): Promise<string[]> {
   try {
@@ -82,8 +86,12 @@ export function BlockCertificate({ scan, reload }: { scan: Scan; reload(): void 
   const [chosen, setChosen] = useState<string>();
   const [warnings, setWarnings] = useState<string[]>([]);
   const exposed = scan.items.find(({ kind, state }) => kind === "svid" && state === "exposed");
+  // In an incident about a person, the server suggests the name that covers all their certificates.
+  const person = /^spike auth block (person:\S+)$/.exec(exposed?.commands?.[0] ?? "")?.[1];
+  const isPerson = chosen?.startsWith("person:");
   const run = async () => {
-    setWarnings((await api.blockId({ id: chosen ?? "", incident: scan.incident.id })).warnings ?? []);
+    const { warnings = [], coversTenantRoles } = await api.blockId({ id: chosen ?? "", incident: scan.incident.id });
+    setWarnings(isPerson && !coversTenantRoles ? [...warnings, TENANT_ROLES_NOT_BLOCKED] : warnings);
     reload();
   };
   return (
@@ -95,14 +103,17 @@ export function BlockCertificate({ scan, reload }: { scan: Scan; reload(): void 
       ))}
       {exposed && isSuperuser && (
         <Notice tone="bad" title={`A certificate of ${toReadable(exposed.name)} may still work`}>
-          <button type="button" class="danger" onClick={() => setChosen(exposed.name)}>
+          <button type="button" class="danger" onClick={() => setChosen(person ?? exposed.name)}>
             Block the SPIFFE ID
           </button>
         </Notice>
       )}
       {chosen && (
         <ActionDialog title="Block the SPIFFE ID?" submit="Block" danger run={run} onClose={() => setChosen(undefined)}>
-          <p>This rejects every certificate with this ID, also a new one, and revokes all its tokens:</p>
+          <p>
+            This rejects every certificate with this {isPerson ? "name, under any role" : "ID"}, also a new one, and
+            revokes all its tokens:
+          </p>
           <code>{chosen}</code>
         </ActionDialog>
       )}

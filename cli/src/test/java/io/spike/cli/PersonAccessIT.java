@@ -39,7 +39,7 @@ class PersonAccessIT {
         () -> access.run(0, "audit query --actor person:alice").contains(path));
     assertThat(access.run(0, "access list --action read " + path)).contains(id);
     assertThat(access.nexus.shell().run("audit rotation-debt").out()).doesNotContain(path);
-    assertThat(access.run(0, "incident open person:alice")).contains("spike auth block " + id);
+    assertThat(access.run(0, "incident open person:alice")).contains("spike auth block person:alice");
 
     assertThat(access.run(0, "auth block person:alice")).contains("'" + id + "' is blocked", path,
         "role/superuser/alice' is blocked");

@@ -328,6 +328,87 @@ class SubjectsIT {
   }
 
   @Test
+  void blockOfPathCoversOnlyItsLatestProject() throws Exception {
+    logIn(pipeline("reused", "90", "main"));
+    logIn(pipeline("reused", "91", "main"));
+    run("auth block gitlab:acme/tools/reused");
+    logIn(pipeline("legacy", "90", "main"));
+
+    // A new project under the blocked path does not take over the block.
+    assertThat(pipeline("reused", "92", "main").logIn.call()).isEmpty();
+    assertThat(pipeline("moved", "91", "main").logIn.call()).isEmpty();
+
+    access.run(0, "auth unblock gitlab:acme/tools/reused");
+    logIn(pipeline("reused", "90", "main"));
+    run("auth block gitlab:acme/tools/reused");
+    assertThat(pipeline("legacy", "90", "main").logIn.call()).isEmpty();
+    logIn(pipeline("moved", "91", "main"));
+    access.run(0, "auth unblock gitlab:acme/tools/reused");
+  }
+
+  @Test
+  void recreatedIssuerDoesNotBlockNewOwnerOfAddress() throws Exception {
+    access.run(0, "tenant create again");
+    String issuer = access.issuer(
+        "name: team, tenant: again, subjectClaim: email, roles: [{name: default, spiffeId: '/tenant/again/{sub}'}]");
+    Map<String, ?> leaver = Map.of("sub", "u-ada", "email", "ada@corp.test");
+    Map<String, ?> newOwner = Map.of("sub", "u-ben", "email", "info@corp.test");
+    access.apply(issuer);
+    access.logIn("again", "team", "default", leaver);
+    access.logIn("again", "team", "default", Map.of("sub", "u-ada", "email", "info@corp.test"));
+    run("auth block tenants/again/team:ada@corp.test");
+    access.run(0, "auth unblock tenants/again/team:info@corp.test");
+    access.logIn("again", "team", "default", newOwner);
+
+    access.run(0, "auth issuer delete --tenant again --yes team");
+    access.apply(issuer);
+
+    access.logIn("again", "team", "default", newOwner);
+    assertThat(access.tryLogIn("again", "team", "default", leaver).body()).contains("blocked");
+    access.run(0, "auth issuer delete --tenant again --yes team");
+  }
+
+  @Test
+  void incidentBlocksPersonWhoseListedIdsAreBlocked() throws Exception {
+    Session unused = logIn(certificate("spike/pilot/scope/tenants/shop/role/pilot/dora"));
+    assertThat(run("incident open person:dora").out()).contains("spike auth block person:dora")
+        .doesNotContain("spike auth block " + ID);
+    for (String id : access.nexus.admin.call(PolicyEndpoints.RESOLVE_SUBJECT, new ResolveSubjectRequest("person:dora"))
+        .spiffeIds())
+      run("auth block " + id);
+
+    run("incident open person:dora --block");
+
+    assertThat(unused.canRead(PUBLIC)).isFalse();
+    access.run(0, "auth unblock person:dora");
+  }
+
+  @Test
+  void issuerCannotHidePersonsBlock() {
+    run("auth block person:emil");
+    assertThat(access.run(ExitCode.USAGE, "auth issuer create person --approle")).contains("person:NAME");
+    access.run(0, "auth unblock person:emil");
+  }
+
+  @Test
+  void incidentShowsTenantNoAccountOfSystemLogin() throws Exception {
+    access.apply(access.issuer(
+        "name: bysub, boundClaims: {sub: ['u-*']}, roles: [{name: default, spiffeId: '/bysub/{sub|escape}'}]"));
+    try {
+      for (String issuer : List.of("sso", "bysub"))
+        access.logIn("", issuer, "default", Map.of("sub", "u-hidden", "email", "chief@corp.test"));
+      String command = "incident open bysub:chief@corp.test --dry-run";
+      assertThat(run(command).out()).contains("u-hidden");
+
+      assertThat(
+          AccessFixture.expect(ExitCode.USAGE, access.nexus.shell("spike/pilot/scope/tenants/shop").run(command)))
+          .doesNotContain("u-hidden");
+    } finally {
+      access.run(0, "auth issuer delete bysub --yes");
+    }
+  }
+
+  @Test
   void addressIsNotReportedAsBlockedWhereItIsNoSubject() {
     access.apply(access.issuer("name: bymail, boundClaims: {email: ['*@mail.test']},"
         + " roles: [{name: default, spiffeId: '/bymail/{email|lower|escape}'}]").replace("provider.test", "mail.test"));
@@ -410,6 +491,9 @@ class SubjectsIT {
           .doesNotContain("All tokens");
       assertThat(AccessFixture.expect(ExitCode.INCOMPLETE, held.shell().run("auth block person:bob")))
           .contains("tenant or folder");
+      held.shell("person/ann").run("secret get " + PUBLIC);
+      assertThat(AccessFixture.expect(ExitCode.INCOMPLETE, held.shell().run("incident open person:ann --block")))
+          .contains("tenant or folder").doesNotContain("identity_unknown");
     }
   }
 

@@ -2,6 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
 import io.spike.api.BlockIdRequest;
+import io.spike.api.BlockIdResponse;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.IncidentItem;
 import io.spike.api.LeakedValueRequest;
@@ -93,7 +94,7 @@ final class IncidentOpen extends ClusterVerb {
     return client -> {
       IncidentCalls calls = new IncidentCalls(client, console);
       IncidentCalls.Scan scan;
-      boolean isBlocked = true;
+      int exitCode = ExitCode.OK;
       if (parsed.has(DRY_RUN)) {
         scan = calls.preview(request);
       } else {
@@ -103,19 +104,21 @@ final class IncidentOpen extends ClusterVerb {
         scan = calls.get(opened.id());
         List<String> logins = loginsToBlock(parsed, console, scan);
         for (String login : logins)
-          isBlocked &= block(client, console, login, AuditSubject.isLogin(login), opened.id());
+          exitCode = Math.max(exitCode, block(client, console, login, AuditSubject.isLogin(login), opened.id()));
         // The items lack the person's unused certificates for tenants and folders.
         String who = parsed.arguments().getFirst();
-        if (who.startsWith("person:") && logins.stream().anyMatch(AuditSubject::isId))
-          isBlocked &= block(client, console, who, false, opened.id());
-        scan = logins.isEmpty() ? scan : calls.get(opened.id());
+        boolean blocksPerson = who.startsWith("person:") && (parsed.has(BLOCK) || !logins.isEmpty())
+            && scan.items().stream().anyMatch(item -> item.kind().equals("svid"));
+        if (blocksPerson)
+          exitCode = Math.max(exitCode, block(client, console, who, false, opened.id()));
+        scan = logins.isEmpty() && !blocksPerson ? scan : calls.get(opened.id());
       }
       printer.print(scan, false);
       // A stored incident tracks its gaps, but a preview is a report.
       boolean isIncomplete = scan.items().stream()
           .filter(item -> item.kind().equals("gap") && item.resolution() == null)
           .anyMatch(gap -> parsed.has(DRY_RUN) || gap.name().startsWith(AuditGap.IDENTITY_UNKNOWN));
-      return !isBlocked ? ExitCode.CHANGES : isIncomplete ? ExitCode.INCOMPLETE : ExitCode.OK;
+      return Math.max(exitCode, isIncomplete ? ExitCode.INCOMPLETE : ExitCode.OK);
     };
   }
 
@@ -153,26 +156,30 @@ final class IncidentOpen extends ClusterVerb {
             : List.of();
   }
 
-  /** Returns the warnings. */
-  private static List<String> sendBlock(SpikeClient client, String who, boolean isLogin, String incident)
-      throws CommandException {
-    if (!isLogin)
-      return client.call(AuthEndpoints.BLOCK_ID, new BlockIdRequest(who, incident)).warnings();
-    BlockLoginRequest named = LoginArgument.parse(who);
-    return client
-        .call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
-        .warnings();
-  }
-
-  /** One refusal must not leave the other logins open. */
-  private static boolean block(SpikeClient client, Console console, String login, boolean isLogin, String incident) {
+  /** Returns the exit code. One refusal must not leave the other logins open. */
+  private static int block(SpikeClient client, Console console, String who, boolean isLogin, String incident) {
+    List<String> warnings;
+    boolean isComplete = true;
     try {
-      sendBlock(client, login, isLogin, incident).forEach(warning -> console.notice("warning: " + warning));
-      console.notice("blocked " + login);
-      return true;
+      if (isLogin) {
+        BlockLoginRequest named = LoginArgument.parse(who);
+        warnings = client
+            .call(AuthEndpoints.BLOCK, new BlockLoginRequest(named.tenant(), named.issuer(), named.subject(), incident))
+            .warnings();
+      } else {
+        BlockIdResponse response = client.call(AuthEndpoints.BLOCK_ID, new BlockIdRequest(who, incident));
+        warnings = response.warnings();
+        isComplete = AuditSubject.isId(who) || response.coversTenantRoles();
+      }
     } catch (SpikeException | CommandException e) {
-      console.notice("did not block " + login + ": " + e.getMessage());
-      return false;
+      console.notice("did not block " + who + ": " + e.getMessage());
+      return ExitCode.CHANGES;
     }
+    warnings.forEach(warning -> console.notice("warning: " + warning));
+    console.notice(isComplete
+        ? "blocked " + who
+        : "incomplete: only the listed IDs are blocked, and no other certificate with this name, such as one for a"
+            + " tenant or folder; repeat this after the upgrade");
+    return isComplete ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 }

@@ -50,8 +50,12 @@ public final class AccountDirectory {
   private record Links(StoredRecord<List<String>> stored, List<String> names) {
 
     Mutation adding(List<String> added) {
-      List<String> all = Stream.concat(names.stream(), added.stream()).toList();
+      List<String> all = Stream.concat(names.stream().filter(name -> !added.contains(name)), added.stream()).toList();
       return stored.replace(all.subList(Math.max(0, all.size() - MAX_LINKS), all.size()), "");
+    }
+
+    boolean endsWith(String name) {
+      return !names.isEmpty() && names.getLast().equals(name);
     }
   }
 
@@ -76,8 +80,9 @@ public final class AccountDirectory {
           "this account is blocked under a name that it has used; an administrator can run 'spike auth unblock'")
           .withValidSignature(login.subject());
     }
+    // No login is recorded under a blocked path, so a new project there cannot take over the block.
     if (!login.projectId().isEmpty() && issuer.definition().blockedSubjects().stream().filter(CiService::isProjectPath)
-        .anyMatch(path -> projectIds(issuer.definition(), path).contains(login.projectId()))) {
+        .anyMatch(path -> accountsOf(issuer.definition(), path).endsWith(login.projectId()))) {
       throw new InvalidJwtException(
           "this project is blocked under a path that it has used; an administrator can run 'spike auth unblock'")
           .withValidSignature(login.subject());
@@ -136,7 +141,7 @@ public final class AccountDirectory {
     if (added.isEmpty()) {
       return CiService.projectOf(login.subject()).filter(_ -> !login.projectId().isEmpty()).stream()
           .map(project -> accountsOf(issuer.definition(), project))
-          .filter(links -> !links.names.contains(login.projectId()))
+          .filter(links -> !links.endsWith(login.projectId()))
           .map(links -> links.adding(List.of(login.projectId()))).toList();
     }
     Links recorded = subjectsOf(issuer.definition(), login.account());

@@ -36,7 +36,9 @@ record IssuerSuccession(EventStore store, IssuerRegistry registry) {
         .filter(
             each -> each.origin().retiredAt() != null && each.source().definition().tenant().equals(created.tenant()))
         .flatMap(each -> each.blockedSubjects()
-            .flatMap(subject -> each.accounts().translate(each.source().definition(), subject, created).stream()));
+            .flatMap(subject -> each.accounts().translate(each.source().definition(), subject, created).stream())
+            // An earlier address of the account may be someone else's now.
+            .filter(name -> each.blockedLogins(name).findAny().isPresent()));
   }
 
   /** Issuers for workloads inherit nothing from each other, but a new one may replace a deleted one. */

@@ -28,6 +28,7 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.StoredIdBlocks;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.issuer.IssuerCommand;
@@ -181,6 +182,7 @@ public final class Issuers {
   private Issuer complete(Call call, Issuer draft, @Nullable Issuer old) throws Exception {
     Issuer kept = BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old);
     if (old == null) {
+      requireNoBlockHidden(draft);
       kept = BlockedLogins.with(kept, succession.blocksFor(draft));
     }
     BlockedLogins stored = new BlockedLogins(old == null ? List.of() : old.blocks());
@@ -189,6 +191,15 @@ public final class Issuers {
             .flatMap(subject -> accounts.otherSubjects(draft, subject).stream())
             .map(other -> new LoginBlock(other, null)).toList()),
         old);
+  }
+
+  /** With a system issuer named {@code person}, {@code person:NAME} is a login, so its block could not be lifted. */
+  private void requireNoBlockHidden(Issuer created) throws Failure {
+    if (created.tenant().isEmpty() && created.name().equals("person") && store.idBlocks().list(GroupDirectory.LATEST)
+        .stream().anyMatch(block -> block.id().startsWith(StoredIdBlocks.personKey("")))) {
+      throw Failure.badRequest("an issuer with this name would keep 'spike auth unblock person:NAME' from lifting the"
+          + " blocks that 'spike auth blocked-ids' lists; choose another name");
+    }
   }
 
   /** Changes an issuer's definition. */

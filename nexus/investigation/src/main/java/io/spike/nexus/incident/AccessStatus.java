@@ -66,7 +66,7 @@ record AccessStatus(ScanContext scan) {
     if (blockOf(id).filter(IdBlockChange::isBlocked).isPresent()) {
       return Status.resolved(id, detail, scan.evidence("the SPIFFE ID is blocked", 0));
     }
-    String block = "spike auth block " + ShellWord.of(id);
+    String block = "spike auth block " + ShellWord.of(Subjects.nameToBlock(scan.opening(), id));
     String withSpire = ", or delete its entry in SPIRE and confirm once its last SVID has expired";
     if (!IdBlocks.canBlock(scan.services().authorizer().principal(SpiffeId.parse(id)))) {
       return Status.exposed(id, detail + "; no block stops this role, so replace the CA and confirm" + withSpire,

@@ -1,6 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.OpenIncidentRequest;
+import io.spike.api.ResolveSubjectResponse;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Failure;
@@ -73,17 +74,25 @@ record Subjects(EventStore store, EntryNames names) {
     if (subject.logins().isEmpty()) {
       return ofIds(subject.ids(), since, until);
     }
-    IssuerScopedName login = subject.logins().getFirst().name();
+    // The response omits the logins that the caller must not learn.
+    ResolveSubjectResponse shown = found.response();
+    List<ResolvedSubject.Login> logins = subject.logins().stream()
+        .filter(each -> (each.isCovered() ? shown.coveredLogins() : shown.logins()).contains(each.name().toString()))
+        .toList();
+    if (logins.isEmpty()) {
+      throw Failure.badRequest(shown.obstacle());
+    }
+    IssuerScopedName login = logins.getFirst().name();
     if (!hasIssuer(login, tenant)) {
       throw Failure.notFound("there never was such an issuer, or its tenant is sealed or outside this incident; see"
           + " 'spike auth issuer list', and write a tenant's login as tenants/TENANT/ISSUER:SUBJECT");
     }
-    if (!subject.obstacle().isEmpty()) {
-      throw Failure.badRequest(subject.obstacle());
+    if (!shown.obstacle().isEmpty()) {
+      throw Failure.badRequest(shown.obstacle());
     }
     // Each scan resolves the first login again, which does not lead to another account with the same address.
     return new Opening(SubjectType.LOGIN, login.toString(), 0, 0, since, until,
-        subject.logins().stream().skip(1)
+        logins.stream().skip(1)
             .filter(each -> !each.isCovered() && each.name().qualifiedIssuer().equals(login.qualifiedIssuer()))
             .map(each -> Item.newFinding(Finding.Kind.LOGIN, each.name().toString()).addOrigin(Finding.DIRECT))
             .toList());
@@ -104,6 +113,14 @@ record Subjects(EventStore store, EntryNames names) {
     return Stream.concat(Stream.of(opening.name()).filter(_ -> opening.type() == SubjectType.SPIFFE_ID),
         opening.findings().stream().filter(each -> each.kind() == Finding.Kind.SVID).map(Finding::name)).distinct()
         .toList();
+  }
+
+  /** The name under which to block an ID. A person's name also covers unused certificates for tenants' roles. */
+  static String nameToBlock(Opening opening, String id) {
+    List<String> ids = idsOf(opening);
+    return opening.type() == SubjectType.SPIFFE_ID && ids.size() > 1 && ids.contains(id)
+        ? "person:" + id.substring(id.lastIndexOf('/') + 1)
+        : id;
   }
 
   private static String requireName(String name) throws Failure {
