@@ -238,6 +238,9 @@ class TimeLimitedAccessIT {
         .doesNotContain("ann@sso.test");
     assertThat(access.run(0, "access list prod/ --starts")).containsSubsequence("sso:ann@sso.test", "ended", "second",
         "ended", "first");
+    await("the starts are in the audit index", () -> access.nexus.shell()
+        .run("audit", "query", "--operation", "access start", "--outcome", "done", "--actor", "ann@sso.test", "--count")
+        .out().strip().equals("2"));
     runAs(ann, ExitCode.DENIED, "access list prod/ --starts");
   }
 

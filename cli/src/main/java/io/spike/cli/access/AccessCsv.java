@@ -1,7 +1,6 @@
 package io.spike.cli.access;
 
 import io.spike.api.AccessEntry;
-import io.spike.api.AccessEntry.AccessHolder;
 import io.spike.api.ListAccessResponse;
 import io.spike.cli.command.TimeLimitText;
 import io.spike.cli.output.Renderer;

@@ -206,7 +206,7 @@ class AuditCompletenessIT {
   @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
       query | {'outcome':'deny'}                   | outcome must be one of done, failed, denied,
       query | {'operation':'secret read'}          | operation must be one of secret delete,
-      query | {'operation':'get'}                  | operation must begin with one of audit,
+      query | {'operation':'get'}                  | operation must begin with one of access, audit,
       query | {'node':'nexus1'}                    | node must be one of
       query | {'actor':'web'}                      | actor must be a SPIFFE ID
       query | {'from':9,'to':8}                    | from (9) must not be after to (8)

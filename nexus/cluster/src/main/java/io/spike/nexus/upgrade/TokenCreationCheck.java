@@ -3,7 +3,6 @@ package io.spike.nexus.upgrade;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.UpgradeFinding;
-import io.spike.api.audit.AuditFindings.Found;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.log.UpgradeEntry;

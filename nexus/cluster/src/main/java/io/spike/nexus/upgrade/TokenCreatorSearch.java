@@ -1,6 +1,5 @@
 package io.spike.nexus.upgrade;
 
-import io.spike.api.Position;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.store.index.AuditFilter;

@@ -148,8 +148,10 @@ public final class Policies {
    */
   public LogPosition putStarted(Call call, int tenant, ActivePolicy source, String name, PolicyText text, long cas)
       throws Exception {
-    Outcome.Accepted written = writer.write(call, call.requestId(),
-        List.of(toMutation(call, name, text, OptionalLong.of(cas))),
+    // The entry is that of any policy write, so the request keeps its own access record.
+    call.audit().setAllowedBy(source.toString(), store.tenants().name(tenant).orElse(SYSTEM));
+    Outcome.Accepted written = writer.write(call.requestId(),
+        List.of(toMutation(call, name, text, OptionalLong.of(cas))), call.deadline(),
         _ -> new LogWriter.Authorized(tenant, call.permissions().authorizeBy(source.toString())));
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
