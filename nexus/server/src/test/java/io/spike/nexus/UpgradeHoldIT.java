@@ -246,10 +246,10 @@ class UpgradeHoldIT {
     return cluster;
   }
 
-  /** At this issuer, a deleted pod's token logs in. */
+  /** Its default role is an import's copy of a role that has been deleted. */
   private static void storeUnsafeIssuer(TestCluster cluster) throws Exception {
     new AuditCaller(cluster, TestCluster.SUPERUSER).ok(Routes.ISSUERS, new TestIssuer().definition("", "pods",
-        "{'name':'web','spiffeId':'spiffe://spike.ist/vault/pods/web/{/kubernetes.io/namespace}'}"));
+        "{'name':'default','spiffeId':'spiffe://spike.ist/vault/pods/web/{/kubernetes.io/namespace}'}"));
   }
 
   private static boolean canRead(TestCluster cluster, String path) throws IOException {
