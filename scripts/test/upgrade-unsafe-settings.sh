@@ -63,7 +63,9 @@ follow_upgrade_steps() {
   repair tenant-glob "$meant" $tenant_pilot
   # The job was never meant to write policies.
   "$new" operator upgrade finalize --force --yes
-  eventually bash -c "'$new' status | grep no-audit-limit"
+  # The leader turns compaction on shortly after the level has risen. Until then, choosing a limit asks for consent to that.
+  eventually bash -c "'$new' audit storage | grep -E '^Compaction +on'"
+  shows no-audit-limit "$new" status
   "$new" audit storage set --size-limit 0
 
   check_intended_access
