@@ -1,9 +1,7 @@
 package io.spike.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.secret.Validation;
-import java.net.URLEncoder;
+import io.spike.api.text.Template;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -22,18 +20,12 @@ import org.jspecify.annotations.Nullable;
 @Json(required = "key")
 public record DerivedKey(@OmitEmpty String path, String key, String template) {
   private static final int MAX_TEMPLATE_LENGTH = 1024;
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([^{}|]+)\\| *(url|raw) *}}");
   private static final Pattern TENANT_ROOT = Pattern.compile("^tenants/[^/]+/");
 
   /** The prefix of all paths in a secret's tenant. */
   public static String tenantRoot(String secretPath) {
     Matcher root = TENANT_ROOT.matcher(secretPath);
     return root.find() ? root.group() : "";
-  }
-
-  /** Safe in every part of a URL. */
-  public static String percentEncode(String value) {
-    return URLEncoder.encode(value, UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
   }
 
   public String fullPath(String rulePath) {
@@ -46,7 +38,7 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
 
   /** The keys that the template refers to. */
   public List<String> sourceKeys() {
-    return PLACEHOLDER.matcher(template).results().map(found -> found.group(1).strip()).toList();
+    return Template.parse(template).names();
   }
 
   /** False if it only has the user's name. */
@@ -55,10 +47,7 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
   }
 
   public String render(UnaryOperator<String> valueOfKey) {
-    return PLACEHOLDER.matcher(template).replaceAll(found -> {
-      String value = valueOfKey.apply(found.group(1).strip());
-      return Matcher.quoteReplacement(found.group(2).equals("url") ? percentEncode(value) : value);
-    });
+    return Template.parse(template).render(valueOfKey::apply);
   }
 
   /** Never quotes the template, in which someone may have left a password. */
@@ -69,7 +58,7 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
     String subject = "the template of " + key;
     if (template.length() > MAX_TEMPLATE_LENGTH)
       return subject + " is longer than " + MAX_TEMPLATE_LENGTH + " characters";
-    if (PLACEHOLDER.matcher(template).replaceAll("-").contains("{{"))
+    if (!hasOnlyUrlAndRawReferences())
       return subject + " must state each value's encoding: write {{KEY|url}} in a URL, and {{KEY|raw}} elsewhere";
     // Every writer of the secret controls its other keys, and could send the password to another host with them.
     if (!rule.credentialKeys().containsAll(sourceKeys()))
@@ -78,5 +67,15 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
     if (sourceKeys().isEmpty())
       return subject + " must contain a key of the rule, such as {{" + rule.keys().getFirst() + "|url}}";
     return path.isEmpty() && rule.credentialKeys().contains(key) ? key + " cannot be both rotated and derived" : null;
+  }
+
+  /** Controllers of earlier releases know neither the other encodings nor escaped braces. */
+  private boolean hasOnlyUrlAndRawReferences() {
+    try {
+      Template parsed = Template.parse(template);
+      return !template.contains("{{{{") && !parsed.uses(Template.Encoding.JSON) && !parsed.uses(Template.Encoding.YAML);
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
   }
 }

@@ -10,18 +10,15 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
-import java.util.regex.Pattern;
 
 /** Secrets as environment variables. Values are UTF-8 without NUL. Not thread-safe. */
 public final class SecretEnvironment implements AutoCloseable {
 
   /** The flag that turns keys into variable names. */
   public static final String ENV_NAMES = "--env-names";
-  private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   /** Docker's line buffer size for env files, in bytes. */
   private static final int MAX_DOCKER_LINE_BYTES = 64 * 1024;
 
@@ -63,10 +60,11 @@ public final class SecretEnvironment implements AutoCloseable {
       if (b == 0)
         throw invalidValue(path, key, "contains a NUL character, which is not allowed in an environment variable");
     }
-    String name = convertsNames ? toVariableName(key) : key;
-    if (!NAME.matcher(name).matches())
+    String name = convertsNames ? VariableNames.convert(key) : key;
+    if (!VariableNames.isValid(name))
       throw CommandException.usage("the key '" + key + "' of " + path
-          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to " + toVariableName(key)
+          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to "
+          + VariableNames.convert(key)
           + ".");
     Variable before = byName.put(name, new Variable(path, key, value));
     if (before == null)
@@ -79,11 +77,6 @@ public final class SecretEnvironment implements AutoCloseable {
 
   private static CommandException invalidValue(String path, String key, String reason) {
     return CommandException.usage("the value of '" + key + "' in " + path + " " + reason + ".");
-  }
-
-  private static String toVariableName(String key) {
-    String name = key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
-    return Character.isDigit(name.charAt(0)) ? "_" + name : name;
   }
 
   /** The variables for a program; this object still owns the values. Throws if the OS would reject one. */

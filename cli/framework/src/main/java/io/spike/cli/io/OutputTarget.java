@@ -15,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,13 @@ public final class OutputTarget extends OutputStream {
   /** Like {@link #writeAll}, with the check of {@link #forExport}. */
   public static void writeExport(String name, Console console, byte[] bytes) throws CommandException {
     writeAndClose(forExport(name, console), bytes);
+  }
+
+  /** Writes several files, by name. None is replaced unless all could be written. */
+  public static void writeTogether(Map<String, byte[]> files, Console console) throws CommandException {
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      writeAll(file.getKey(), console, file.getValue());
+    }
   }
 
   private static void writeAndClose(OutputTarget target, byte[] bytes) throws CommandException {
