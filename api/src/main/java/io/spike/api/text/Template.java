@@ -2,7 +2,6 @@ package io.spike.api.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URL;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.HexFormat;
