@@ -49,6 +49,10 @@ if ! command -v pgbouncer > /dev/null; then
   unpack_debian_package pgbouncer
   ln -sf "$tools/pgbouncer/usr/sbin/pgbouncer" "$tools/bin"
 fi
+if ! command -v nginx > /dev/null; then
+  unpack_debian_package nginx
+  ln -sf "$tools/nginx/usr/sbin/nginx" "$tools/bin"
+fi
 pgbouncer --version > /dev/null 2>&1 || install_debian_packages libc-ares2 libevent-2.1-7
 # Debian 12's Node.js is too old for Playwright.
 if ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' 2> /dev/null; then

@@ -78,8 +78,9 @@ on laptop spike context import spike-cluster/clients/kim
 on a sh -ec "$(sed -n '/^spike auth issuer create/,/secret-id create/p' "$root/docs/getting-started/applications.md")"
 docker cp "$root/examples/applications/shop.service" machine-a:/etc/systemd/system
 # shellcheck disable=SC2016 # the service expands it
-on a sh -ec 'install -D -m 600 secret-id /etc/shop/secret-id
-  printf "#!/bin/sh\necho \"has \$PASSWORD\"; exec sleep infinity\n" > /usr/local/bin/shop; chmod 755 /usr/local/bin/shop
+on a sh -ec 'install -D -m 600 secret-id /etc/shop/secret-id; install -m 644 /etc/spike/ca.crt /etc/shop
+  head -c 32 /dev/urandom > /etc/shop/offline-key; echo "has {{shop/db:password|raw}}" > /etc/shop/shop.yaml.tpl
+  printf "#!/bin/sh\ncat \$2; exec sleep infinity\n" > /usr/local/bin/shop; chmod 755 /usr/local/bin/shop
   sed -i s/spike.example.org/a.example.org/ /etc/systemd/system/shop.service; systemctl enable shop'
 power_cycle a
 has_secret laptop

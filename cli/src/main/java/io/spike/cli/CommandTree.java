@@ -22,8 +22,8 @@ import io.spike.cli.login.WhoAmI;
 import io.spike.cli.mount.MountCommands;
 import io.spike.cli.operator.OperatorCommands;
 import io.spike.cli.policy.PolicyCommands;
+import io.spike.cli.run.RunCommand;
 import io.spike.cli.secret.SecretCommands;
-import io.spike.cli.secret.SecretRun;
 import io.spike.cli.tenancy.TenancyCommands;
 import io.spike.cli.tenant.TenantCommands;
 import io.spike.cli.tree.TreeApply;
@@ -62,7 +62,7 @@ public final class CommandTree {
       .add("whoami", () -> new WhoAmI())
       .add("apply", () -> new TreeApply())
       .add("export", () -> new TreeExport())
-      .add("run", () -> new SecretRun())
+      .add("run", () -> new RunCommand())
       .add("watch", () -> new WatchChanges())
       .add("why", () -> new ExplainDenial())
       .add("status", () -> new Status())

@@ -1,15 +1,11 @@
 package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,23 +61,13 @@ class WatchCommandTest {
     assertThat(shell.run("watch --request-id my-id").err()).startsWith("Error: Unauthorized access.");
   }
 
-  @Test
-  void execRunsCommandAfterChanges(@TempDir Path directory) {
-    Path ran = directory.resolve("ran");
-    nexus.respond("/v1/watch", 200, CHANGES).respond("/v1/watch?from=1.9",
-        200, "{'position':'1.9'}\n");
-    Thread watching = Thread.ofVirtual().start(() -> shell.run("watch", "--exec", "echo x >> " + ran));
-    await().until(() -> Files.exists(ran));
-    watching.interrupt();
-  }
-
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       watch --from 7   | --from: position '7' is not of the form <epoch>.<sequence>.
       watch --include labels  | --include: use metadata, expiry, or both separated by a comma.
       watch --include expiry, | --include: use metadata, expiry, or both separated by a comma.
       watch -f yaml    | this command does not support YAML; use -f json for one object per line.
-      watch --exec=    | flag '--exec' of 'spike watch' has an empty value; is a shell variable unset?
+      watch --exec=x   | unknown flag '--exec' for 'spike watch'; use 'spike run --watch PATH --reload COMMAND'.
       """)
   void invalidArgumentsAreUsageErrors(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));

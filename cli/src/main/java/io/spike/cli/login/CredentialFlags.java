@@ -15,14 +15,20 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.AppRoleLogin;
+import io.spike.client.ClientSettings;
+import io.spike.client.JwtLogin;
 import io.spike.client.SpikeClient;
+import io.spike.client.TokenSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** The flags for logging in without a person: a JWT file, or an AppRole role ID with a secret ID file. */
-final class CredentialFlags {
+public final class CredentialFlags {
 
-  static final String JWT_FILE = "--jwt-file";
+  public static final String JWT_FILE = "--jwt-file";
   static final String ROLE_ID = "--role-id";
-  private static final String SECRET_ID_FILE = "--secret-id-file";
+  public static final String SECRET_ID_FILE = "--secret-id-file";
 
   private CredentialFlags() {}
 
@@ -49,6 +55,21 @@ final class CredentialFlags {
           context.get(ISSUER), parsed.value(ROLE_ID, ""), readSecretId(parsed.value(SECRET_ID_FILE, ""), console)));
     return client.login(new LoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE),
         readJwt(parsed.value(JWT_FILE, ""), console)));
+  }
+
+  /** Logs in on first use, and stays logged in for the life of the process. */
+  static TokenSource stayLoggedIn(ClientSettings settings, Context context, ParsedArguments parsed, Console console)
+      throws CommandException {
+    String flag = parsed.has(ROLE_ID) ? SECRET_ID_FILE : JWT_FILE;
+    String name = parsed.value(flag, "");
+    Path file = console.directory().resolve(name);
+    if (name.equals("-") || (Files.exists(file) && !Files.isRegularFile(file)))
+      throw CommandException.usage(flag + " must name a regular file here, because it is read again for each login.");
+    // The client would report an unreadable file like an outage.
+    var _ = parsed.has(ROLE_ID) ? readSecretId(name, console) : readJwt(name, console);
+    return parsed.has(ROLE_ID)
+        ? AppRoleLogin.open(settings, context.get(TENANT), context.get(ISSUER), parsed.value(ROLE_ID, ""), file)
+        : JwtLogin.open(settings, context.get(TENANT), context.get(ISSUER), context.get(ROLE), file);
   }
 
   private static String readSecretId(String file, Console console) throws CommandException {

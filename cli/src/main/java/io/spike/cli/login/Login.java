@@ -154,10 +154,14 @@ public final class Login implements Verb {
           ? CredentialFlags.logIn(client, context, parsed, console)
           : signIn(client, context, parsed, console);
     } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.DENIED)
-        throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
-      throw CallErrors.of(e, false);
+      throw errorOf(e);
     }
+  }
+
+  public static CommandException errorOf(SpikeException failedLogin) {
+    return failedLogin.kind() == SpikeException.Kind.DENIED
+        ? new CommandException(ExitCode.DENIED, "Login rejected: " + failedLogin.getMessage() + ".")
+        : CallErrors.of(failedLogin, false);
   }
 
   private static LoginAnswer exchange(SpikeClient client, Context context, String jwt) {

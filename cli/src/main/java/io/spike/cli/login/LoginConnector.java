@@ -20,6 +20,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
+import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import java.util.List;
 
@@ -61,14 +62,29 @@ public final class LoginConnector implements Connector {
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
+    Context context = resolveContext(console, options);
+    LoginAnswer login = Login.login(context, parsed, CallOptions.DEFAULT.withDeadline(options.timeout()), console);
+    return connection(context, console).open(login.token());
+  }
+
+  @Override
+  public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
+    Context context = resolveContext(console, options);
+    ClientSettings settings = connection(context, console).anonymous().withDeadline(options.timeout());
+    return SpikeClient.open(settings.withToken(CredentialFlags.stayLoggedIn(settings, context, parsed, console)));
+  }
+
+  private Context resolveContext(Console console, GlobalOptions options) throws CommandException {
     // Unlike 'spike login', this creates no context, so an unknown name is a mistake.
     ConfigFile config = ConfigFile.read(console);
     String name = config.selectedName(options.context(), console);
     if (!name.isEmpty()) {
       var _ = config.require(name);
     }
-    Context context = Login.resolveContext(parsed, options, console, /* willBeSaved= */ false);
-    LoginAnswer login = Login.login(context, parsed, CallOptions.DEFAULT.withDeadline(options.timeout()), console);
-    return TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of()).open(login.token());
+    return Login.resolveContext(parsed, options, console, /* willBeSaved= */ false);
+  }
+
+  private static TokenConnection connection(Context context, Console console) throws CommandException {
+    return TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of());
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Arguments shared by the secret commands, with Go SPIKE's error messages. */
-final class SecretArguments {
+public final class SecretArguments {
 
   private static final String VERSIONS = "--versions";
   static final String CAS = "--cas";
@@ -19,7 +19,7 @@ final class SecretArguments {
   private SecretArguments() {}
 
   /** Validates a path by the server's rules. */
-  static String path(String path) throws CommandException {
+  public static String path(String path) throws CommandException {
     String error = Validation.secretPath(path);
     if (error != null)
       throw CommandException.usage("Invalid secret path: " + error + ".");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The values of several secrets by path, in request order. */
-record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable {
+public record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable {
 
   /** Reads all of them, or fails. */
   static SecretsByPath get(SpikeClient client, List<String> paths, long version) throws CommandException {
@@ -46,7 +46,7 @@ record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable 
   }
 
   /** The error for a failed call on one of several paths. */
-  static CommandException errorForPath(SpikeException e, String path) {
+  public static CommandException errorForPath(SpikeException e, String path) {
     if (e.kind() == SpikeException.Kind.NOT_FOUND)
       return new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
           + (e.neighbour() == null ? "." : "; did you mean '" + e.neighbour() + "'?"));

@@ -7,9 +7,6 @@ import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.GlobalOptions;
-import io.spike.cli.context.ConfigFile;
-import io.spike.cli.context.Context;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -21,6 +18,7 @@ import io.spike.client.Changes.Include;
 import io.spike.client.SpikeException;
 import io.spike.client.SpikeException.Kind;
 import io.spike.client.Watch;
+import io.spike.nexus.call.Call;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
@@ -34,7 +32,6 @@ public final class WatchChanges extends ClusterVerb {
 
   private static final String FROM = "--from";
   private static final String INCLUDE = "--include";
-  private static final String EXEC = "--exec";
   /** The HTTP status of a watch that started successfully. */
   private static final int STREAM_STARTED = 200;
 
@@ -48,11 +45,9 @@ public final class WatchChanges extends ClusterVerb {
         "Watches one secret or a folder recursively; without a path, all secrets and policies that "
             + "you can read.",
         "Secret values are never shown. Reconnects automatically if a node stops. Exits with 3 if you lose read",
-        "access to everything being watched." + "\n\nExample:"
-            + "\n  spike watch app/db --exec 'systemctl restart app'")
+        "access to everything being watched. To react to changes, use 'spike run --watch'.")
         .with(Flag.value("POSITION", "start after this log position, such as 1.42 (default: now)", FROM))
-        .with(Flag.value("EVENTS", "also report these events: metadata, expiry, or both separated by a comma", INCLUDE))
-        .with(Flag.value("COMMAND", "shell command to run after each change, such as 'systemctl restart app'", EXEC)));
+        .with(Flag.value("EVENTS", "also report these events: metadata, expiry, or both separated by a comma", INCLUDE)));
   }
 
   @Override
@@ -68,21 +63,11 @@ public final class WatchChanges extends ClusterVerb {
       throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     Position from = from(parsed);
     Set<Include> include = include(parsed);
-    String command = parsed.value(EXEC, "");
-    if (parsed.has(EXEC) && command.isBlank())
-      throw CommandException.usage(EXEC + ": the command is empty.");
-    String name = parsed.value(GlobalOptions.CONTEXT, "");
-    Context context = name.isEmpty() ? null : ConfigFile.read(console).require(name);
     return client -> {
-      try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include);
-          ChangeHook hook = command.isEmpty()
-              ? null
-              : new ChangeHook(command, context, console)) {
+      try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include)) {
         for (Change change; (change = watch.next()) != null;) {
           print(console.out(), format, change);
           console.flush();
-          if (hook != null)
-            hook.trigger();
         }
         return ExitCode.OK;
       } catch (SpikeException e) {

@@ -1,13 +1,9 @@
 package io.spike.client;
 
 import io.spike.api.Backoff;
+import io.spike.api.CacheWatchLine;
 import io.spike.api.CacheWatchRequest;
 import io.spike.api.Reason;
-import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.BadMessageException;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.UUID;
 
@@ -60,11 +56,10 @@ final class CacheWatcher implements Runnable {
     }
   }
 
-  /** One request, whose response it splits into lines. */
-  private final class Connection extends OutputStream {
+  /** One request. */
+  private final class Connection {
 
     private final CacheEntries.Watched watched;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private volatile long sentAt;
     private volatile boolean received;
 
@@ -74,12 +69,8 @@ final class CacheWatcher implements Runnable {
 
     void receive() {
       try {
-        byte[] body = SecretEndpoints.WATCH_CACHE.requestCodec()
-            .encode(new CacheWatchRequest(id, interval.toMillis(), watched.positions()));
-        StreamedCall stream = StreamedCall.receiving(this, interval.plus(caller.settings().attemptTimeout()));
-        stream.beforeAttempt(() -> sentAt = System.nanoTime());
-        caller.callUnobserved(
-            new Operation(SecretEndpoints.WATCH_CACHE, SecretEndpoints.WATCH_CACHE.target(), body, stream));
+        CacheWatchCall.run(caller, new CacheWatchRequest(id, interval.toMillis(), watched.positions()),
+            () -> sentAt = System.nanoTime(), this::onLine);
       } catch (RuntimeException e) {
         if (!received && !Thread.currentThread().isInterrupted())
           onFailure(e);
@@ -103,18 +94,8 @@ final class CacheWatcher implements Runnable {
       }
     }
 
-    @Override
-    public void write(int b) throws IOException {
-      if (b != '\n') {
-        line.write(b);
-        return;
-      }
-      try {
-        watched.apply(SecretEndpoints.WATCH_CACHE.responseCodec().decode(line.toByteArray()), sentAt);
-      } catch (BadMessageException e) {
-        throw new IOException("cannot parse a line of the cache's watch", e);
-      }
-      line.reset();
+    private void onLine(CacheWatchLine line) {
+      watched.apply(line, sentAt);
       received = true;
       warnedOfRejection = false;
     }

@@ -1,7 +1,13 @@
 package io.spike.client;
 
+import io.spike.api.CacheWatchLine;
+import io.spike.api.CacheWatchRequest;
 import io.spike.api.Position;
+import io.spike.api.endpoint.SecretEndpoints;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,5 +58,19 @@ public final class Changes {
    */
   public Watch watch(String path, @Nullable Position from, Set<Include> include) {
     return new Watch(caller, options, path, from, include, StreamedCall.READ_TIMEOUT);
+  }
+
+  /**
+   * Passes the lines of {@link SecretEndpoints#WATCH_CACHE} to {@code listener} until the response ends or the thread is
+   * interrupted. Unlike a {@link Watch}, it reports lost access and a lost quorum, and does not reconnect.
+   *
+   * @param id the same for all watches of one consumer, so that each replaces the last
+   * @param secrets their paths, each with the {@linkplain SpikeClient#callWithPosition position} at which it was read
+   */
+  public void watchSecrets(String id, Map<String, Position> secrets, Consumer<CacheWatchLine> listener) {
+    Map<String, String> positions = new HashMap<>();
+    secrets.forEach((path, position) -> positions.put(path, position.toString()));
+    CacheWatchCall.run(caller, new CacheWatchRequest(id, CacheWatchRequest.MAX_INTERVAL_MILLIS, positions), () -> {},
+        listener);
   }
 }

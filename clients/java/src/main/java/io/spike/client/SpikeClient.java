@@ -132,12 +132,18 @@ public final class SpikeClient implements AutoCloseable {
    * @throws IllegalArgumentException for a watch endpoint; use {@link #changes()} or {@link #openCache}
    */
   public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
+    return callWithPosition(endpoint, request).response();
+  }
+
+  /** Like {@link #call(Endpoint, Object)}, with the log position of this very response. */
+  public <Q, R> Positioned<R> callWithPosition(Endpoint<Q, R> endpoint, Q request) {
     if (endpoint.isWatch())
       throw new IllegalArgumentException(endpoint + " streams its response; use changes().watch() or openCache()");
     byte[] body = endpoint.hasBody() ? endpoint.requestCodec().encode(request) : null;
     SpikeException failure = null;
     try {
-      return decode(caller.call(new Operation(endpoint, body), options), endpoint.responseCodec());
+      RetryingCaller.Response response = caller.callWithPosition(new Operation(endpoint, body), options);
+      return new Positioned<>(decode(response.body(), endpoint.responseCodec()), response.position());
     } catch (SpikeException e) {
       failure = e;
       throw e;
@@ -460,6 +466,11 @@ public final class SpikeClient implements AutoCloseable {
    */
   public LogAnswer log(long from, long to, String kind) {
     return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));
+  }
+
+  /** The addresses that this client was opened with. */
+  public List<URI> addresses() {
+    return caller.settings().addresses();
   }
 
   /** How this client authenticates itself. */

@@ -41,6 +41,7 @@ public final class SpikeException extends RuntimeException {
   private final String requestId;
   private final boolean outcomeUnknown;
   private final ErrorCause errorCause;
+  private final boolean certificateRejected;
   /** -1 if the response did not report it. */
   private final long currentVersion;
   private final @Nullable String neighbour;
@@ -54,6 +55,7 @@ public final class SpikeException extends RuntimeException {
     this.requestId = requestId;
     this.outcomeUnknown = outcomeUnknown;
     this.errorCause = failure.errorCause();
+    this.certificateRejected = failure.retryDecision() == AttemptFailure.RetryDecision.UNTRUSTED;
     this.currentVersion = failure.currentVersion();
     this.neighbour = failure.similarPath();
   }
@@ -114,6 +116,11 @@ public final class SpikeException extends RuntimeException {
    */
   public boolean invalidToken() {
     return errorCause == ErrorCause.INVALID_TOKEN;
+  }
+
+  /** Returns whether a node was reached, but one side rejected the other's certificate. The kind is then {@link Kind#UNAVAILABLE}. */
+  public boolean isCertificateRejected() {
+    return certificateRejected;
   }
 
   /** Returns the current version (0 for none) after a failed check-and-set; empty for any other failure. */

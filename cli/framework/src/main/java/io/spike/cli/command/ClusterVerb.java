@@ -1,6 +1,5 @@
 package io.spike.cli.command;
 
-import io.spike.api.AsOf;
 import io.spike.api.ErrorCause;
 import io.spike.api.Reason;
 import io.spike.cli.line.Command;
@@ -52,11 +51,6 @@ public abstract class ClusterVerb implements Verb {
     return common;
   }
 
-  /** Overridden by a command whose flags can name another credential. */
-  protected Connector connector(ParsedArguments parsed, Console console) throws CommandException {
-    return console.connector();
-  }
-
   /** Whether the command may outlive its SVID, for example by running until interrupted. */
   protected boolean isLongRunning(ParsedArguments parsed) {
     return false;
@@ -74,7 +68,7 @@ public abstract class ClusterVerb implements Verb {
     Call call = prepareCall(parsed, console);
     if (call instanceof OfflineCall offline)
       return offline.runOffline();
-    Connector connector = connector(parsed, console);
+    Connector connector = console.connector();
     try (SpikeClient client = isLongRunning(parsed)
         ? connector.connectLongRunning(console, options)
         : connector.connect(console, options)) {
@@ -90,21 +84,11 @@ public abstract class ClusterVerb implements Verb {
     }
   }
 
-  /**
-   * Inside {@code spike audit replay}, every read is a point-in-time read. The server rejects those that it cannot
-   * serve that way.
-   */
   private CallOptions withReplayAsOf(CallOptions options, Console console) throws CommandException {
     String asOf = console.variable(ReadArguments.AS_OF_VARIABLE);
-    if (asOf.isEmpty())
-      return options;
-    if (write)
+    if (write && !asOf.isEmpty())
       throw CommandException.usage(
           "writes are not allowed while replaying the state as of " + asOf + "; exit 'spike audit replay' first.");
-    try {
-      return options.withAsOf(AsOf.parse(asOf));
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(ReadArguments.AS_OF_VARIABLE + ": " + e.getMessage() + ".");
-    }
+    return ReadArguments.withReplayAsOf(options, console);
   }
 }

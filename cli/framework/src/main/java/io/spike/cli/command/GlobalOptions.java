@@ -39,7 +39,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
     addresses = List.copyOf(addresses);
   }
 
-  static Command addTo(Command command) {
+  public static Command addTo(Command command) {
     return addTimeout(addContext(addAddresses(command)), "15s")
         .with(Flag.value("ID", "idempotency key: a write retried with the same ID is applied only once", REQUEST_ID));
   }

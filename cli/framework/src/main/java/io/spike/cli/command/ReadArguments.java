@@ -17,7 +17,7 @@ public final class ReadArguments {
   public static final String AS_OF_VARIABLE = "SPIKE_AS_OF";
 
   public static final String AS_OF = "--as-of";
-  private static final String CONSISTENCY = "--consistency";
+  public static final String CONSISTENCY = "--consistency";
 
   private ReadArguments() {}
 
@@ -41,6 +41,19 @@ public final class ReadArguments {
     if (parsed.has(CONSISTENCY))
       options = options.withConsistency(parse(parsed, CONSISTENCY, Consistency::parse));
     return options;
+  }
+
+  /**
+   * Inside {@code spike audit replay}, every read is a point-in-time read. The server rejects those that it cannot
+   * serve that way.
+   */
+  public static CallOptions withReplayAsOf(CallOptions options, Console console) throws CommandException {
+    String asOf = console.variable(AS_OF_VARIABLE);
+    try {
+      return asOf.isEmpty() ? options : options.withAsOf(AsOf.parse(asOf));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(AS_OF_VARIABLE + ": " + e.getMessage() + ".");
+    }
   }
 
   /** Whether the command reads an earlier state, by its flag or within {@code spike audit replay}. */

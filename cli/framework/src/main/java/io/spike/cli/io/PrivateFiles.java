@@ -69,6 +69,12 @@ public final class PrivateFiles {
     return true;
   }
 
+  /** Deletes a file so that a power failure does not bring it back. */
+  public static void deleteDurably(Path file) throws IOException {
+    Files.deleteIfExists(file);
+    OutputTarget.syncDirectoryOf(file);
+  }
+
   /** The sorted entries of a directory, without the {@code lost+found} of a mount point; none if it does not exist. */
   public static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {

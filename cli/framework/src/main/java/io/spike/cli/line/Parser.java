@@ -100,7 +100,7 @@ public final class Parser {
   }
 
   private void rejectWithAdvice(String name) throws CommandException {
-    Optional<String> advice = RemovedNames.findFlag(command, name).map(flag -> "did you mean '" + flag + "'?")
+    Optional<String> advice = RemovedNames.findFlagAdvice(command, name)
         .or(() -> VaultHabits.findFlagAdvice(command, name));
     if (advice.isPresent())
       throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + advice.get());

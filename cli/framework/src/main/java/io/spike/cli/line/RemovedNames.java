@@ -38,7 +38,10 @@ public final class RemovedNames {
     return Optional.ofNullable(COMMANDS.get(group.relativePath() + " " + word)).map(path -> "spike " + path);
   }
 
-  static Optional<String> findFlag(Command command, String flag) {
-    return Optional.ofNullable(FLAGS.get(flag)).filter(replacement -> command.flag(replacement) != null);
+  static Optional<String> findFlagAdvice(Command command, String flag) {
+    if (command.relativePath().equals("watch") && flag.equals("--exec"))
+      return Optional.of("use 'spike run --watch PATH --reload COMMAND'.");
+    return Optional.ofNullable(FLAGS.get(flag)).filter(replacement -> command.flag(replacement) != null)
+        .map(replacement -> "did you mean '" + replacement + "'?");
   }
 }

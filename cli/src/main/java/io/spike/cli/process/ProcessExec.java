@@ -1,4 +1,4 @@
-package io.spike.cli.env;
+package io.spike.cli.process;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -20,16 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces this process with a program through {@code execvp}, keeping the PID, standard streams and inherited file
  * descriptors. Linux only.
  */
 public final class ProcessExec {
-
-  /** Shell exit codes for a missing or non-executable program. */
-  static final int NOT_FOUND = 127;
-  static final int NOT_EXECUTABLE = 126;
 
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
   private static final Path FD_INFO = Path.of("/proc/self/fdinfo");
@@ -41,8 +38,6 @@ public final class ProcessExec {
   private static final int SIGNAL_SET_BYTES = 128;
   /** The JVM reserves it for one of its threads. */
   private static final long SIGQUIT = 1L << 2;
-  private static final int ENOENT = 2;
-  private static final int E2BIG = 7;
 
   private final Set<Integer> inheritedDescriptors;
 
@@ -53,12 +48,17 @@ public final class ProcessExec {
   }
 
   /**
-   * Executes {@code command}, found as in a shell; returns only on failure.
+   * Executes {@code command}, found in this process's {@code PATH}; returns only on failure.
    *
-   * @param set variables to set, with UTF-8 values
+   * @param set variables to set
    * @param unset variables to remove
    */
-  public CommandException exec(List<String> command, Map<String, byte[]> set, Set<String> unset) {
+  public CommandException exec(List<String> command, Map<String, String> set, Set<String> unset) {
+    String program = command.getFirst();
+    // execvp would search the new PATH.
+    String file = set.containsKey("PATH") && !program.contains("/") ? findInPath(program) : program;
+    if (file == null)
+      return ProgramErrors.of(program, ProgramErrors.ENOENT);
     Linker linker = Linker.nativeLinker();
     MemoryLayout callStateLayout = Linker.Option.captureStateLayout();
     FunctionDescriptor unsetenvType = FunctionDescriptor.of(JAVA_INT, ADDRESS);
@@ -74,9 +74,8 @@ public final class ProcessExec {
       for (String variable : unset) {
         int _ = (int) unsetenv.invokeExact(arena.allocateFrom(variable));
       }
-      for (Map.Entry<String, byte[]> variable : set.entrySet()) {
-        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), toCString(arena, variable.getValue()),
-            1);
+      for (Map.Entry<String, String> variable : set.entrySet()) {
+        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), arena.allocateFrom(variable.getValue()), 1);
       }
       for (int descriptor : openDescriptors()) {
         if (!inheritedDescriptors.contains(descriptor)) {
@@ -91,8 +90,8 @@ public final class ProcessExec {
         argv.setAtIndex(ADDRESS, i, arena.allocateFrom(command.get(i)));
       }
       MemorySegment state = arena.allocate(callStateLayout);
-      int _ = (int) execvp.invokeExact(state, argv.getAtIndex(ADDRESS, 0), argv);
-      return failure(command.getFirst(), state.get(JAVA_INT, callStateLayout.byteOffset(
+      int _ = (int) execvp.invokeExact(state, arena.allocateFrom(file), argv);
+      return ProgramErrors.of(program, state.get(JAVA_INT, callStateLayout.byteOffset(
           MemoryLayout.PathElement.groupElement("errno"))));
     } catch (Throwable e) {
       throw new IllegalStateException("cannot call a C library function", e);
@@ -103,21 +102,10 @@ public final class ProcessExec {
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
   }
 
-  private static MemorySegment toCString(Arena arena, byte[] bytes) {
-    // Allocation zeroes the NUL terminator.
-    MemorySegment text = arena.allocate(bytes.length + 1L);
-    MemorySegment.copy(MemorySegment.ofArray(bytes), 0, text, 0, bytes.length);
-    return text;
-  }
-
-  private static CommandException failure(String program, int errno) {
-    String reason = switch (errno) {
-      case ENOENT -> "program not found";
-      case E2BIG -> "its environment and arguments exceed the system's size limit";
-      default -> "it is not executable (errno " + errno + ")";
-    };
-    return new CommandException(errno == ENOENT ? NOT_FOUND : NOT_EXECUTABLE,
-        "'" + program + "' cannot be run: " + reason + ".");
+  private static @Nullable String findInPath(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(":", -1))
+        .map(directory -> Path.of(directory, program).toAbsolutePath())
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).map(Path::toString).findFirst().orElse(null);
   }
 
   private static Set<Integer> openDescriptors() {

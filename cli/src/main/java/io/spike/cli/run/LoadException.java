@@ -1,0 +1,50 @@
+package io.spike.cli.run;
+
+import io.spike.cli.line.CommandException;
+import io.spike.client.SpikeException;
+
+/** Why the secrets could not be read, in the terms that decide the fate of an offline copy. */
+final class LoadException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  enum Kind {
+    /** No node could answer. */
+    OUTAGE,
+    /** The cluster has decided that the caller gets no such secret. */
+    DENIAL,
+    /** Neither is known, as with a rate limit, a rejected certificate or a local mistake. */
+    OTHER
+  }
+
+  private final Kind kind;
+  private final CommandException error;
+
+  LoadException(Kind kind, CommandException error) {
+    super(error.getMessage(), null, false, false);
+    this.kind = kind;
+    this.error = error;
+  }
+
+  /** @param error how to report {@code failure} */
+  LoadException(SpikeException failure, CommandException error) {
+    this(kindOf(failure), error);
+  }
+
+  static Kind kindOf(SpikeException failure) {
+    return switch (failure.kind()) {
+      case DENIED, NOT_FOUND, GONE, CLOSED, INVALID -> Kind.DENIAL;
+      case QUOTA, CONFLICT -> Kind.OTHER;
+      case NOT_READY -> Kind.OUTAGE;
+      case UNAVAILABLE -> failure.isCertificateRejected() ? Kind.OTHER : Kind.OUTAGE;
+    };
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  CommandException error() {
+    return error;
+  }
+}
