@@ -30,6 +30,8 @@ public enum ErrorCause {
   NODE_NOT_WAITING,
   /** The cluster needs no recovery shard. */
   ALREADY_UNSEALED,
+  /** An operator has sealed the cluster to end all access, as opposed to a node that waits for its keys. */
+  SEALED_BY_OPERATOR,
   /** A mount alias was refused, because a policy that was imported for another mount matches its folder. */
   REACHED_BY_IMPORTED_POLICY;
 

@@ -160,6 +160,8 @@ public final class Routes {
   public static final String WATCH = "/v1/watch";
   /** {@code POST}, extension: streams which of the secrets in a client's cache are outdated. */
   public static final String WATCH_CACHE = "/v1/watch/cache";
+  /** {@code POST}, extension: declares that the caller keeps a copy of secrets for outages. */
+  public static final String SECRETS_OFFLINE_COPY = "/v1/secrets/offline-copy";
   /** {@code POST}, extension: who used which secret. */
   public static final String AUDIT_USES = "/v1/audit/uses";
   /** {@code POST}, extension: who has access to a secret. */

@@ -81,11 +81,33 @@ public final class StoredPolicies {
    * @param path full path as the caller sent it, valid or not
    */
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
+    return findAllowingPolicy(caller, path, permission, this::now);
+  }
+
+  /**
+   * When the last active policy that grants the permission ends, in nanoseconds since 1970: {@link Long#MAX_VALUE} if
+   * one has no end, and the current time if none grants it.
+   */
+  public long findAccessEnd(String caller, String path, Permission permission) {
+    long end = now();
+    while (end != Long.MAX_VALUE) {
+      long time = end;
+      Optional<ActivePolicy> allowing = findAllowingPolicy(caller, path, permission, () -> time);
+      if (allowing.isEmpty()) {
+        break;
+      }
+      end = allowing.get().text().period().endNanos();
+    }
+    return end;
+  }
+
+  private Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission,
+      LongSupplier time) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     Optional<ActivePolicy> allowing = unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
-        ? unsealedState.policies().of(tenant).at(this::now).findAllowingPolicy(caller, path, permission)
-        : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission, this::now));
+        ? unsealedState.policies().of(tenant).at(time).findAllowingPolicy(caller, path, permission)
+        : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission, time));
     if (allowing.isEmpty() && !unsealedState.isUnavailable(tenant)) {
       // If the tenant's keys are damaged, its policies are unknown and not absent.
       SealManager.requireKeys(unsealedState, tenant);

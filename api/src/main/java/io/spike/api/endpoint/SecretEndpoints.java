@@ -13,6 +13,8 @@ import io.spike.api.ListKeysResponse;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.ListSecretsAnswer;
+import io.spike.api.OfflineCopyRequest;
+import io.spike.api.OfflineCopyResponse;
 import io.spike.api.PutSecretRequest;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReadMetadataRequest;
@@ -185,6 +187,16 @@ public final class SecretEndpoints {
    */
   public static final Endpoint<CacheWatchRequest, CacheWatchLine> WATCH_CACHE = Endpoint
       .read(Routes.WATCH_CACHE, CacheWatchRequest.class, CacheWatchLine.class, "watch").fromNearestNode();
+
+  /**
+   * Declare that the caller keeps a copy of secrets for outages, and get how long it may: until the requested age, the
+   * first expiry of a secret, or the end of the caller's temporary access. Each secret is authorized and recorded as a read.
+   * Returns 409 if one has changed since its position or is no longer readable, and 503 {@code upgrade-pending} below
+   * feature level 8.
+   */
+  public static final Endpoint<OfflineCopyRequest, OfflineCopyResponse> KEEP_OFFLINE = Endpoint
+      .read(Routes.SECRETS_OFFLINE_COPY, OfflineCopyRequest.class, OfflineCopyResponse.class, "offline copy")
+      .fromNearestNode();
 
   private SecretEndpoints() {}
 }

@@ -1,6 +1,11 @@
 package io.spike.client;
 
+import io.spike.api.OfflineCopyRequest;
 import io.spike.api.Position;
+import io.spike.api.endpoint.SecretEndpoints;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +23,30 @@ public final class Changes {
     EXPIRY
   }
 
+  private final SpikeClient client;
   private final RetryingCaller caller;
   private final CallOptions options;
 
-  Changes(RetryingCaller caller, CallOptions options) {
+  Changes(SpikeClient client, RetryingCaller caller, CallOptions options) {
+    this.client = client;
     this.caller = caller;
     this.options = options;
+  }
+
+  /**
+   * Declares that the caller keeps a copy of these secrets for outages, which the audit log records. Fails with
+   * {@link SpikeException.Kind#CONFLICT} if one has changed since its position; read it again.
+   *
+   * @param secrets 1 to 1000 paths, each with the position of the response that returned its value
+   * @param maxAge at most {@link OfflineCopyRequest#MAX_AGE}
+   * @return how long the caller may keep them, counted from the start of this call: less than {@code maxAge} if a secret
+   *     expires or temporary access ends earlier
+   */
+  public Duration keepOffline(Map<String, Position> secrets, Duration maxAge) {
+    Map<String, String> positions = new HashMap<>();
+    secrets.forEach((path, position) -> positions.put(path, position.toString()));
+    return Duration.ofMillis(
+        client.call(SecretEndpoints.KEEP_OFFLINE, new OfflineCopyRequest(positions, maxAge.toMillis())).keepMillis());
   }
 
   /**

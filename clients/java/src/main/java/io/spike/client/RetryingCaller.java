@@ -3,6 +3,7 @@ package io.spike.client;
 import io.spike.api.AsOf;
 import io.spike.api.Backoff;
 import io.spike.api.Consistency;
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Position;
@@ -297,6 +298,11 @@ final class RetryingCaller implements AutoCloseable {
 
     /** A node that responds knows why the cluster does not serve; a refused connection says only that one node is down. */
     private AttemptFailure mostInformativeFailure() {
+      for (AttemptFailure failure : failures.values()) {
+        // A node that has missed the seal must not make it look like an outage.
+        if (failure.errorCause() == ErrorCause.SEALED_BY_OPERATOR)
+          return failure;
+      }
       AttemptFailure best = failures.sequencedValues().getLast();
       for (AttemptFailure failure : failures.sequencedValues().reversed()) {
         if (failure.status() != 0)

@@ -539,7 +539,7 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   public Changes changes() {
-    return new Changes(caller, options);
+    return new Changes(this, caller, options);
   }
 
   /**

@@ -26,7 +26,7 @@ class Invariant07DenialsRecordedIT {
 
   private static final Set<Operation> OPEN_TO_ALL = EnumSet.of(Operation.HEALTH_READ, Operation.CHECKPOINT_READ,
       Operation.SECRET_NAMES, Operation.WATCH, Operation.LOGIN, Operation.LOGIN_OPTIONS, Operation.TOKEN_CHANGE,
-      Operation.CAPABILITIES_READ, Operation.ACCESS_START);
+      Operation.CAPABILITIES_READ, Operation.ACCESS_START, Operation.OFFLINE_COPY);
 
   /** Filters by caller, because the cluster is shared and aggregates of earlier tests can arrive late. */
   private static List<AuditEvent.AccessDenied> denialsSince(EventStore store, long sequence, String actorPrefix) {

@@ -21,9 +21,17 @@ import io.spike.store.proto.Access;
  * @param lastTime arrival time of the last of them
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
+ * @param keptUntil until when the caller keeps an offline copy of the version, nanoseconds since 1970; 0 for no copy
  */
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
-    long time, String outcome, long version, int count, long lastTime, String presenter, String login) {
+    long time, String outcome, long version, int count, long lastTime, String presenter, String login,
+    long keptUntil) {
+
+  /** A record without an offline copy. */
+  public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
+      long time, String outcome, long version, int count, long lastTime, String presenter, String login) {
+    this(actor, operation, path, policy, address, request, time, outcome, version, count, lastTime, presenter, login, 0);
+  }
 
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
       long time, String outcome, long version, int count, long lastTime) {
@@ -40,7 +48,7 @@ public record AccessRecord(String actor, String operation, String path, String p
   public byte[] encode() {
     Access.Builder out = Access.newBuilder().setActor(actor).setOperation(operation).setPath(path).setPolicy(policy)
         .setClientAddress(address).setRequest(request).setTime(time).setOutcome(outcome).setVersion(version)
-        .setPresenter(presenter).setLogin(login);
+        .setPresenter(presenter).setLogin(login).setKeptUntil(keptUntil);
     return (count == 1 ? out : out.setCount(count).setLast(lastTime)).build().toByteArray();
   }
 
@@ -49,21 +57,23 @@ public record AccessRecord(String actor, String operation, String path, String p
       Access in = Access.parseFrom(record);
       return new AccessRecord(in.getActor(), in.getOperation(), in.getPath(), in.getPolicy(), in.getClientAddress(),
           in.getRequest(), in.getTime(), in.getOutcome(), in.getVersion(), Math.max(1, in.getCount()),
-          in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter(), in.getLogin());
+          in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter(), in.getLogin(), in.getKeptUntil());
     } catch (InvalidProtocolBufferException _) {
       throw new DecryptionException("malformed access record");
     }
   }
 
-  /** The fields that equivalent records share: all except time and request ID. */
+  /** The fields that equivalent records share: all except times and request ID. */
   public AccessRecord mergeKey() {
-    return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter, login);
+    return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter, login,
+        Long.signum(keptUntil));
   }
 
   /** Merges two records of the same {@link #mergeKey}, keeping this one's request ID. */
   public AccessRecord merge(AccessRecord other) {
     return new AccessRecord(actor, operation, path, policy, address, request, Math.min(time, other.time), outcome,
-        version, count + other.count, Math.max(lastTime, other.lastTime), presenter, login);
+        version, count + other.count, Math.max(lastTime, other.lastTime), presenter, login,
+        Math.max(keptUntil, other.keptUntil));
   }
 
   /** Whether this identity made the request: as the actor, or by presenting the actor's token. */

@@ -117,6 +117,9 @@ public final class FeatureLevel {
   /** From this level on, a tenant export has cipher keys. Earlier releases reject such a file. */
   public static final int EXPORTED_CIPHER_KEYS = 8;
 
+  /** From this level on, clients can declare offline copies. Earlier releases would drop them from the audit summary. */
+  public static final int OFFLINE_COPIES = 8;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** The level of the previous release. A cluster below it serves no data, so services need no check for a level up to it. */

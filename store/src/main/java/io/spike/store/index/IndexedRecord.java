@@ -111,7 +111,7 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
         new AccessRecord(access.actor(), access.operation(), access.path(), access.policy(),
             access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.lastTime(),
             access.presenter(),
-            access.login()),
+            access.login(), access.keptUntil()),
         targetTenant, policyOwner, recordKind);
   }
 

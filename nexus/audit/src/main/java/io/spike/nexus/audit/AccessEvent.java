@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param secretVersion the secret version whose values it contains; 0 for none
  * @param policyTenant the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists
  *     none
+ * @param keptUntil until when the caller keeps an offline copy of the version, in nanoseconds since 1970; 0 for no copy
  */
 public record AccessEvent(Permissions permissions, Caller caller, String subject, String requestId, Instant time,
     String errorCode,
-    long secretVersion, String policyTenant, Instant deadline) {}
+    long secretVersion, String policyTenant, long keptUntil, Instant deadline) {}

@@ -3,6 +3,7 @@ package io.spike.nexus.audit;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.DeniedException;
 import java.time.Instant;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +34,10 @@ public final class Audit {
   @FunctionalInterface
   public interface AccessLog {
     /**
-     * Returns once the record is on this node's disk, or at once if the cluster is not initialized; throws if it cannot
-     * be stored.
+     * Returns once the records of one response are on this node's disk, or at once if the cluster is not initialized;
+     * throws if they cannot be stored.
      */
-    void append(AccessEvent event) throws Exception;
+    void append(List<AccessEvent> events) throws Exception;
   }
 
   public Audit(DenialLog denials, AccessLog accessLog) {
@@ -61,10 +62,10 @@ public final class Audit {
   }
 
   /**
-   * Returns once the access record is certain to reach the log, if there is one. If this throws, the response must not
+   * Returns once the access records are certain to reach the log, if there is one. If this throws, the response must not
    * be sent.
    */
-  public void recordAccess(AccessEvent event) throws Exception {
-    accessLog.append(event);
+  public void recordAccess(List<AccessEvent> events) throws Exception {
+    accessLog.append(events);
   }
 }

@@ -11,6 +11,8 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Encrypts the audit record of a request and appends it to the local {@link Journal}, a write-ahead buffer for the
@@ -37,11 +39,24 @@ public final class AccessJournal implements Audit.AccessLog {
   }
 
   @Override
-  public void append(AccessEvent event) throws Exception {
+  public void append(List<AccessEvent> events) throws Exception {
     if (store.state().cluster() == null) {
       // There is no log yet, and no data that the record could be about.
       return;
     }
+    // All are appended before the first wait, so that they share a commit.
+    List<PendingRecord> records = new ArrayList<>(events.size());
+    for (AccessEvent event : events) {
+      records.add(appendToJournal(event));
+    }
+    for (PendingRecord record : records) {
+      if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.sealManager().isUnsealed()) {
+        task.awaitCommit(record, events.getFirst().deadline().plus(GRACE));
+      }
+    }
+  }
+
+  private PendingRecord appendToJournal(AccessEvent event) throws Exception {
     String subject = event.subject();
     long time = Clocks.nanos(event.time());
     AccessRecordCrypto.EncryptedRecord record = store.accessRecords().encrypt(owningTenant(event),
@@ -49,11 +64,8 @@ public final class AccessJournal implements Audit.AccessLog {
             subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject,
             event.caller().policy(),
             event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
-            event.caller().presenter(), event.caller().login()));
-    PendingRecord pendingRecord = journal.append(record.tenant(), record.encrypted());
-    if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.sealManager().isUnsealed()) {
-      task.awaitCommit(pendingRecord, event.deadline().plus(GRACE));
-    }
+            event.caller().presenter(), event.caller().login(), event.keptUntil()));
+    return journal.append(record.tenant(), record.encrypted());
   }
 
   private static String owningTenant(AccessEvent event) {

@@ -92,6 +92,21 @@ public final class Authorizer {
     return tenants.isClosedToOperators(path);
   }
 
+  /** Whether the access would be denied if its tenant were closed to operators, and there were no break-glass grant. */
+  boolean isOperatorAccess(Access access) {
+    return withTenants(new TenantLookup() {
+      @Override
+      public Optional<Integer> findNumber(String name) {
+        return tenants.findNumber(name);
+      }
+
+      @Override
+      public boolean isClosedToOperators(String path) {
+        return true;
+      }
+    }).authorize(access) instanceof AuthorizationDecision.Denied;
+  }
+
   /** Whether a SPIFFE ID is blocked now. {@link Permissions} checks that with the credential, before any decision. */
   public boolean isBlocked(String id) {
     return isBlocked.test(id);
@@ -154,7 +169,7 @@ public final class Authorizer {
     Principal principal = access.principal();
     boolean isOwnTenant = principal.tenant().equals(principal.restrictedTenant());
     return switch (access.operation()) {
-      case LOGIN, TOKEN_CHANGE, ACCESS_START, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ -> true;
+      case LOGIN, TOKEN_CHANGE, ACCESS_START, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ, OFFLINE_COPY -> true;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> isOwnTenant;
       // Each name and each change is authorized separately.
       case SECRET_NAMES, WATCH -> isOwnTenant || principal.scope().isEmpty();

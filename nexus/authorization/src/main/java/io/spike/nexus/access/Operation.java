@@ -31,6 +31,8 @@ public enum Operation {
   SECRET_PUT("secret put", policy(Permission.PUT), PILOT, ONE_SECRET),
   /** Read the values of a version. */
   SECRET_GET("secret get", policy(Permission.GET), PILOT, ONE_SECRET, AS_OF),
+  /** Declare a copy of secrets for outages. Each secret is authorized and recorded as a read. */
+  OFFLINE_COPY("offline copy", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read the key names of a version, without their values. */
   SECRET_SUBKEYS("secret subkeys", policy(Permission.METADATA), PILOT, ONE_SECRET),
   /** Soft-delete versions. */
@@ -354,7 +356,7 @@ public enum Operation {
 
   /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */
   public boolean usesFairQueue() {
-    return requiredPermissions.permission() != null || this == SECRET_NAMES;
+    return requiredPermissions.permission() != null || this == SECRET_NAMES || this == OFFLINE_COPY;
   }
 
   /**
@@ -365,7 +367,7 @@ public enum Operation {
     return switch (this) {
       case SECRET_DELETE, SECRET_DESTROY, SECRET_ID_LIST, SECRET_ID_REVOKE -> false;
       case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
-          TENANT_IMPORT, TENANT_RESTORE, ACCESS_START ->
+          TENANT_IMPORT, TENANT_RESTORE, ACCESS_START, OFFLINE_COPY ->
         true;
       default -> targetsOneSecret || isTransit;
     };

@@ -43,6 +43,16 @@ public final class Permissions {
     return access;
   }
 
+  /** The same caller's permissions for another access, which is yet to be authorized. */
+  public Permissions forAccess(Operation other, String resource) {
+    return new Permissions(authorizer, new Access(access.principal(), other, resource), address, tokenPresenterId);
+  }
+
+  /** Whether the access, which is allowed, needs a break-glass grant if its tenant is closed to operators. */
+  public boolean isOperatorAccess() {
+    return authorizer.isOperatorAccess(access);
+  }
+
   /** Authorizes the access on {@code view} and returns the caller for the audit record. */
   public Caller authorize(LogState view) throws DeniedException, TenantClosedException {
     requireValidCredential();

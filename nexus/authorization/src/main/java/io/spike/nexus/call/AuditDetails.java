@@ -1,5 +1,9 @@
 package io.spike.nexus.call;
 
+import io.spike.nexus.access.Permissions;
+import io.spike.store.proposal.Caller;
+import java.util.List;
+
 /**
  * What a service reports about a request for its access record, the audit record of an allowed request. Not
  * thread-safe.
@@ -12,6 +16,29 @@ public final class AuditDetails {
   private String subject = "";
   private String rule = "";
   private String tenant = "";
+  private List<KeptSecret> keptSecrets = List.of();
+  private long keptUntil;
+
+  /** One secret of an offline copy, with the read that was authorized for it. */
+  public record KeptSecret(Permissions read, Caller caller, long version) {}
+
+  /**
+   * Records the call as a read of each of these secrets.
+   *
+   * @param until when the copy ends, in nanoseconds since 1970
+   */
+  public void setOfflineCopy(List<KeptSecret> secrets, long until) {
+    keptSecrets = List.copyOf(secrets);
+    keptUntil = until;
+  }
+
+  public List<KeptSecret> keptSecrets() {
+    return keptSecrets;
+  }
+
+  public long keptUntil() {
+    return keptUntil;
+  }
 
   /**
    * Marks the call as revealing names (such as secret paths) that the log stores encrypted, so that it needs an access

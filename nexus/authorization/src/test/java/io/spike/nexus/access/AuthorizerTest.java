@@ -66,7 +66,7 @@ class AuthorizerTest {
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY, INCIDENT_READ, INCIDENT_CHANGE,
           BACKUP_SAVE, BACKUP_RESTORE, BACKUP_DELETE, MOVE_START, MOVE_CANCEL, HEALTH_READ, SECRET_NAMES,
           CAPABILITIES_READ, WATCH, LOGIN,
-          TOKEN_CHANGE, ACCESS_START, TOKEN_REVOKE, ID_BLOCK, ID_UNBLOCK, BLOCKED_ID_LIST,
+          TOKEN_CHANGE, ACCESS_START, OFFLINE_COPY, TOKEN_REVOKE, ID_BLOCK, ID_UNBLOCK, BLOCKED_ID_LIST,
           LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
           TRANSIT_KEY_IMPORT,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
@@ -137,7 +137,7 @@ class AuthorizerTest {
   private static boolean isOpenToAll(Operation operation) {
     return operation == Operation.HEALTH_READ || operation == Operation.CHECKPOINT_READ
         || operation == Operation.SECRET_NAMES || operation == Operation.CAPABILITIES_READ
-        || operation == Operation.WATCH
+        || operation == Operation.WATCH || operation == Operation.OFFLINE_COPY
         || operation == Operation.LOGIN || operation == Operation.TOKEN_CHANGE || operation == Operation.ACCESS_START
         || operation == Operation.LOGIN_OPTIONS;
   }

@@ -1,5 +1,6 @@
 package io.spike.nexus.cluster;
 
+import io.spike.api.ErrorCause;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.Reason;
@@ -246,7 +247,9 @@ public final class NodeState {
     return switch (sealState()) {
       case UNSEALED -> obstacle().map(why -> Failure.notReady(Reason.LAGGING, why));
       case UNINITIALIZED, INITIALIZING -> Optional.of(Failure.notReady(Reason.UNINITIALIZED, notServingReason()));
-      case SEALED, SEALED_BY_OPERATOR, UNKNOWN -> Optional.of(Failure.notReady(Reason.SEALED, notServingReason()));
+      case SEALED, UNKNOWN -> Optional.of(Failure.notReady(Reason.SEALED, notServingReason()));
+      case SEALED_BY_OPERATOR ->
+        Optional.of(Failure.notReady(Reason.SEALED, notServingReason()).because(ErrorCause.SEALED_BY_OPERATOR));
     };
   }
 

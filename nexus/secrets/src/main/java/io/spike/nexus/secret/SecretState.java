@@ -1,11 +1,13 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.Position;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
+import io.spike.store.log.LogState;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
@@ -214,6 +216,13 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   /** Whether the secret itself lets {@code caller} read a current version now; roles and policies must allow that too. */
   public boolean isReadableBy(Principal caller) {
     return currentVersion().isPresent() && allowsReadsBy(caller);
+  }
+
+  /** Whether a version, the metadata or the tenant's defaults may have changed since a read at {@code position}. */
+  public boolean hasChangedSince(Position position, LogState state) {
+    return stored == null || position.epoch() != state.position().clusterEpoch()
+        || position.sequence() > state.sequence()
+        || position.sequence() < Math.max(stored.lastSequence(), Math.max(metadataSequence, defaultsSequence));
   }
 
   /** Whether the validity period and the binding let {@code caller} read live versions now. */

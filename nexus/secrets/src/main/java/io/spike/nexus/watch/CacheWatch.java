@@ -13,7 +13,6 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.RecordKind;
-import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,8 +86,7 @@ public final class CacheWatch implements AutoCloseable {
   private boolean load(String path, Position position, LogState state, MetadataReader.Snapshot snapshot) {
     TenantPath name = TenantPath.parse(path);
     Optional<Integer> tenant = store.tenants().number(name.tenant());
-    if (tenant.isEmpty() || position.epoch() != state.position().clusterEpoch()
-        || position.sequence() > state.sequence() || !mayRead(path, tenant.get(), state)) {
+    if (tenant.isEmpty() || !mayRead(path, tenant.get(), state)) {
       return false;
     }
     SecretState secret;
@@ -98,9 +96,7 @@ public final class CacheWatch implements AutoCloseable {
       // The tenant's keys are gone, or the metadata is damaged. The client's next read reports which.
       return false;
     }
-    Secret stored = secret.stored();
-    if (stored == null || !secret.isReadableBy(call.principal()) || position.sequence() < Math
-        .max(stored.lastSequence(), Math.max(secret.metadataSequence(), secret.defaultsSequence()))) {
+    if (secret.hasChangedSince(position, state) || !secret.isReadableBy(call.principal())) {
       return false;
     }
     watched.put(path, new Watched(tenant.get(), position.sequence()));

@@ -5,6 +5,7 @@ import io.spike.nexus.api.spike.CacheWatchRoutes;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
 import io.spike.nexus.api.spike.NonSecretKeyRoutes;
+import io.spike.nexus.api.spike.OfflineCopyRoutes;
 import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SecretEditRoutes;
 import io.spike.nexus.api.spike.SecretMetadataRoutes;
@@ -19,6 +20,7 @@ import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.CallerCapabilities;
 import io.spike.nexus.secret.ManagedKeyWarnings;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.OfflineCopies;
 import io.spike.nexus.secret.RotationRecords;
 import io.spike.nexus.secret.RotationReports;
 import io.spike.nexus.secret.RotationService;
@@ -37,6 +39,7 @@ public final class SecretFeature {
   private final SecretService secrets;
   private final RotationRecords rotations;
   private final Watches watches;
+  private final OfflineCopies offlineCopies;
   private final UndoService undo;
   private final MountAliases aliases;
   private final LogReader reader;
@@ -51,6 +54,7 @@ public final class SecretFeature {
     rotations = new RotationRecords(node.store(), secrets, node.writer());
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
+    offlineCopies = new OfflineCopies(node.store(), node.reader(), metadata);
     undo = new UndoService(node.store(), node.reader(), metadata, secrets.names(),
         new ManagedKeyWarnings(node.store(), metadata, ValuesJson::differingNames));
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
@@ -65,6 +69,7 @@ public final class SecretFeature {
       routes.addAll(SecretRoutes.of(secrets, imports));
       routes.addAll(SecretEditRoutes.of(secrets));
       routes.addAll(CacheWatchRoutes.of(watches));
+      routes.addAll(OfflineCopyRoutes.of(offlineCopies));
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(NonSecretKeyRoutes.of(secrets));

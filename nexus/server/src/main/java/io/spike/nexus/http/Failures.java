@@ -141,7 +141,8 @@ final class Failures {
       case Refusal.VersionConflict(long actual) -> Failure.conflict(actual);
       case Refusal.RequestReused _ -> Failure.REQUEST_REUSED;
       case Refusal.ClusterSealed _ ->
-        Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'");
+        Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'")
+            .because(ErrorCause.SEALED_BY_OPERATOR);
       case Refusal.ClusterFrozen _ -> Failure.notReady(Reason.FROZEN, "the cluster is frozen for a planned move and "
           + "accepts no writes; use the new cluster, or have an operator run 'spike operator move cancel'");
       case Refusal.NotReady _ -> Failure.notReady(Reason.UNINITIALIZED, "the cluster is being initialized");

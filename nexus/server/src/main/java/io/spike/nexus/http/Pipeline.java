@@ -20,6 +20,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -118,12 +119,12 @@ final class Pipeline {
   private HttpResponse recordAccess(Api api, Route<?> route, RequestContext context, HttpResponse response,
       Instant deadline) {
     // A streamed request may have run long, so it gets a new deadline.
-    Optional<AccessEvent> record = context.accessEvent(response, route.streamed() ? Call.deadlineFromNow() : deadline);
-    if (record.isEmpty()) {
+    List<AccessEvent> records = context.accessEvents(response, route.streamed() ? Call.deadlineFromNow() : deadline);
+    if (records.isEmpty()) {
       return response;
     }
     try {
-      audit.recordAccess(record.get());
+      audit.recordAccess(records);
       return response;
     } catch (Throwable e) {
       response.abandon();

@@ -6,12 +6,13 @@ import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.AccessEvent;
+import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
 import io.spike.store.log.LogPosition;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,18 +100,23 @@ final class RequestContext {
     return call == null || call.audit().subject().isEmpty() ? subject : call.audit().subject();
   }
 
-  /** The access record for a response; empty if the caller was denied or nothing was executed. */
-  Optional<AccessEvent> accessEvent(HttpResponse response, Instant deadline) {
-    return permissions == null || caller == null || response.reason() != null
-        ? Optional.empty()
-        : Optional.of(
-            new AccessEvent(permissions,
-                new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject(),
-                id.value(), startTime,
-                response.status() < MIN_ERROR_STATUS ? "" : errorCode(response),
-                call == null || response.status() >= MIN_ERROR_STATUS ? 0 : call.audit().versionRead(),
-                call == null ? "" : call.audit().resultTenant(),
-                deadline));
+  /** The access records for a response; none if the caller was denied or nothing was executed. */
+  List<AccessEvent> accessEvents(HttpResponse response, Instant deadline) {
+    if (permissions == null || caller == null || response.reason() != null) {
+      return List.of();
+    }
+    boolean isServed = response.status() < MIN_ERROR_STATUS;
+    AuditDetails details = call == null ? new AuditDetails() : call.audit();
+    if (isServed && !details.keptSecrets().isEmpty()) {
+      return details.keptSecrets().stream()
+          .map(kept -> new AccessEvent(kept.read(), kept.caller(), kept.read().access().resource(), id.value(),
+              startTime, "", kept.version(), "", details.keptUntil(), deadline))
+          .toList();
+    }
+    return List.of(new AccessEvent(permissions,
+        new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject(),
+        id.value(), startTime, isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0,
+        details.resultTenant(), 0, deadline));
   }
 
   private static String errorCode(HttpResponse response) {

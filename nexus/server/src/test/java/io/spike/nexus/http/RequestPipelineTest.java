@@ -198,7 +198,7 @@ class RequestPipelineTest {
     HttpRequest in = new RecordingRequest(body, peer);
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Pipeline pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer,
-        new Audit((_, _, _) -> recordDenial(), this::keep),
+        new Audit((_, _, _) -> recordDenial(), events -> keep(events.getFirst())),
         () -> LogState.EMPTY,
         _ -> steps.add("confirm"), () -> notReady, () -> diskFull);
     RequestId id = RequestId.of(Optional.empty());

@@ -68,6 +68,8 @@ public enum Exposure {
       case TENANT_HOLD_KEY, TENANT_SHARD -> TENANT_SHARDS;
       // Their writes are recorded as puts.
       case TENANT_RESTORE, ACCESS_START -> NOTHING;
+      // Its secrets are recorded as reads.
+      case OFFLINE_COPY -> NOTHING;
       // They can forge evidence or hide a key, which SecretEvidence allows for.
       case SECRET_METADATA_UPDATE, ROTATION_REPORT, TENANT_DEFAULTS_UPDATE -> NOTHING;
       // They can remove records, which leaves a gap.

@@ -3,19 +3,14 @@ package io.spike.nexus.api.spike;
 import io.spike.api.CacheWatchLine;
 import io.spike.api.CacheWatchRequest;
 import io.spike.api.Limits;
-import io.spike.api.Position;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.nexus.call.Call;
-import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.watch.CacheWatch;
 import io.spike.nexus.watch.Watches;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP route that keeps a client's cache current, in one long JSON Lines response. */
@@ -36,9 +31,6 @@ public final class CacheWatchRoutes {
     if (parsed.bytes > CacheWatchRequest.MAX_BYTES) {
       return "the request must have at most " + CacheWatchRequest.MAX_BYTES + " bytes; watch fewer secrets";
     }
-    if (request.secrets().isEmpty() || request.secrets().size() > CacheWatchRequest.MAX_SECRETS) {
-      return "secrets must have 1 to " + CacheWatchRequest.MAX_SECRETS + " paths";
-    }
     if (request.id().isEmpty() || request.id().length() > Limits.MAX_REQUEST_ID) {
       return "id must have 1 to " + Limits.MAX_REQUEST_ID + " characters";
     }
@@ -47,23 +39,11 @@ public final class CacheWatchRoutes {
       return "intervalMillis must be from " + CacheWatchRequest.MIN_INTERVAL_MILLIS + " to "
           + CacheWatchRequest.MAX_INTERVAL_MILLIS;
     }
-    for (String path : request.secrets().keySet()) {
-      String error = SecretPaths.validationError(path);
-      if (error != null) {
-        return error;
-      }
-    }
     return null;
   }
 
   private static HttpResponse watch(Watches watches, Call call, CacheWatchRequest request) throws Exception {
-    Map<String, Position> secrets = new HashMap<>();
-    try {
-      request.secrets().forEach((path, position) -> secrets.put(path, Position.parse(position)));
-    } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("each value in secrets must be a position such as 1.42");
-    }
-    Result<CacheWatch> watch = watches.watchCache(call, request.id(), secrets,
+    Result<CacheWatch> watch = watches.watchCache(call, request.id(), ReadPositions.parse(request.secrets()),
         Duration.ofMillis(request.intervalMillis()));
     return Responses.jsonLines(new JsonLinesStream<>(watch.value(), SecretEndpoints.WATCH_CACHE.responseCodec()) {
       @Override
