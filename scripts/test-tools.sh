@@ -36,7 +36,7 @@ install_conda_package() {
 mkdir -p "$tools/bin"
 export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
 
-install_debian_packages busybox ca-certificates chromium curl fish gnupg openssl qemu-user rsyslog rsyslog-openssl shellcheck softhsm2 zsh
+install_debian_packages acl busybox ca-certificates chromium curl fish gnupg openssl qemu-user rsyslog rsyslog-openssl shellcheck softhsm2 zsh
 # For scripts/chaos.sh.
 install_debian_packages docker.io e2fsprogs iproute2 libfaketime nftables xfsprogs
 python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip
@@ -69,6 +69,7 @@ install_conda_package kube-apiserver kubernetes-server=1.34.3
 install_conda_package kubectl kubernetes-client=1.34.3
 install_conda_package opa opa=1.17.0
 install_conda_package kyverno kyverno-cli=1.17.1
+install_conda_package docker-compose docker-compose=5.5.1
 install_conda_package helm kubernetes-helm=4.2.0
 install_conda_package kustomize kustomize=5.8.1
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4

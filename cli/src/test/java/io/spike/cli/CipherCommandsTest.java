@@ -73,13 +73,14 @@ class CipherCommandsTest {
   }
 
   @Test
-  void overwrittenOutputFileBecomesOwnerOnly() throws IOException {
+  void overwrittenOutputFileIsClosedToEveryone() throws IOException {
     nexus.respond(DECRYPT, 200, "short");
     Files.writeString(directory.resolve("out"), "a much longer text of before");
     Files.setPosixFilePermissions(directory.resolve("out"), PosixFilePermissions.fromString("rw-r--r--"));
-    assertDone(shell.run("cipher decrypt -o out"), "");
+    assertThat(shell.run("cipher decrypt -o out").err()).contains("was open to everyone");
     assertThat(directory.resolve("out")).hasContent("short");
-    assertThat(permissions("out")).isEqualTo("rw-------");
+    assertThat(permissions("out")).isEqualTo("rw-r-----");
+    assertDone(shell.run("cipher decrypt -o -"), "short");
     assertDone(shell.run("cipher decrypt -o /dev/null"), "");
   }
 

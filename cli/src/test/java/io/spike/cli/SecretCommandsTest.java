@@ -342,7 +342,8 @@ class SecretCommandsTest {
     assertThat(nexus.requests).containsExactly(WRITE + " {'path':'a','values':{'k':'" + json + "'}}");
     assertThat(shell.run("secret get a k --raw")).isEqualTo(new Result(ExitCode.OK, value, ""));
 
-    Path out = Files.writeString(directory.resolve("out"), "what was there before, for all to read");
+    assertThat(shell.run("secret get a k -o -")).isEqualTo(new Result(ExitCode.OK, value, ""));
+    Path out = directory.resolve("out");
     assertThat(shell.run("secret get a k -o out")).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(out).hasContent(value).hasSize(value.length());
     assertThat(Files.getPosixFilePermissions(out)).isEqualTo(PosixFilePermissions.fromString("rw-------"));

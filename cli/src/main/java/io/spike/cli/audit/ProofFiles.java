@@ -74,7 +74,7 @@ final class ProofFiles {
     return option.startsWith("@") ? new String(read(option.substring(1)), UTF_8) : option;
   }
 
-  /** Writes an owner-only file, or standard output if the name is empty. Rejects what {@link #read} would reject. */
+  /** Writes to an {@link OutputTarget}. Rejects what {@link #read} would reject. */
   static void write(String name, byte[] json, Console console) throws CommandException {
     if (json.length >= MAX_FILE_BYTES)
       throw CommandException.usage("the proof is " + json.length + " bytes, but 'spike audit verify' reads at most "

@@ -7,6 +7,7 @@ import io.spike.api.AuditSpan;
 import io.spike.api.audit.AuditFindings;
 import io.spike.api.wire.Codecs;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.Audit;
@@ -41,6 +42,8 @@ final class QueryProofWriter {
   static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, WitnessCosigner cosigner,
       String file,
       Console console) throws CommandException {
+    if (OutputTarget.isStandardOutput(file))
+      throw CommandException.usage("the proof cannot share standard output with the records; name a file.");
     Audit audit = client.audit().onGap(gaps);
     AuditPage page = audit.page(query);
     long first = page.first();

@@ -4,6 +4,7 @@ import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -38,6 +39,7 @@ public final class CipherEncrypt extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     String algorithm = CipherArguments.algorithm(parsed);
+    OutputTarget.requireNoTerminal(parsed.value(CipherFiles.OUT, ""), console);
     if (!parsed.has(PLAINTEXT)) {
       Upload plaintext = CipherFiles.openInput(parsed, console);
       return client -> CipherFiles.process(plaintext, parsed, console, client::encrypt);

@@ -38,7 +38,7 @@ final class CipherFiles {
 
   static Command addTo(Command command) {
     return command.with(Flag.value("FILE", "input file (default: standard input)", "-f", FILE))
-        .with(Flag.value("FILE", "output file, readable only by its owner (default: standard output)", "-o", OUT)
+        .with(Flag.value("FILE", "output file, which is private if it is new (default: standard output)", "-o", OUT)
             .withAlias("--out"));
   }
 

@@ -56,7 +56,7 @@ public final class SecretGet extends ClusterVerb {
         .with(Flag.toggle("print JSON, or YAML with -f yaml, with the stored nesting and types", TYPED))
         .with(Flag.toggle("print the exact bytes of one key's value", RAW))
         .with(Flag.toggle("decode the value from base64", BASE64))
-        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT));
+        .with(Flag.value("FILE", "write to this file, which is private if it is new; - prints", "-o", OUT));
   }
 
   @Override

@@ -59,6 +59,8 @@ record TypedGet(List<String> paths, boolean byPath, long version, @Nullable Stri
 
   private void print(Object document) throws CommandException {
     try (OutputTarget target = OutputTarget.of(file, console)) {
+      // Opens the file, because a PrintStream would hide the cause of a failure.
+      target.write(new byte[0]);
       PrintStream out = new PrintStream(target, false, UTF_8);
       new Renderer(out, format, Renderer.Style.SECRET).print(document, () -> {});
       if (out.checkError())

@@ -56,7 +56,7 @@ public final class TenantErase extends ClusterVerb {
       try (Progress _ = Progress.start(console, "erasing the tenant")) {
         tenant = client.tenants().erase(name);
       }
-      console.out().println("Tenant " + name + " is erased.");
+      (file.equals("-") ? console.err() : console.out()).println("Tenant " + name + " is erased.");
       if (!file.isEmpty()) {
         console.out().flush();
         try (Progress _ = Progress.start(console, "waiting for every node to erase its files")) {

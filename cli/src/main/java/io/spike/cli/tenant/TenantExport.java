@@ -13,6 +13,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import io.spike.client.Tenants;
 import java.io.IOException;
+import java.io.PrintStream;
 
 /**
  * The {@code spike tenant export} command: writes a tenant's secrets and policies to a file that only the destination
@@ -38,7 +39,7 @@ public final class TenantExport extends ClusterVerb {
         .with(
             Flag.value("KEY", "the destination cluster's key from 'spike tenant get-import-key', or @FILE; required",
                 FOR))
-        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT))
+        .with(Flag.value("FILE", "output file, which is private if it is new; - prints; required", "-o", OUT))
         .with(Flag.toggle("leave out the audit history, for example if the audit archive is lost", NO_HISTORY));
   }
 
@@ -49,6 +50,8 @@ public final class TenantExport extends ClusterVerb {
     String out = parsed.value(OUT, "");
     if (importKey.isEmpty() || out.isEmpty())
       throw CommandException.usage((importKey.isEmpty() ? FOR : OUT) + " is required.");
+    OutputTarget.requireNoTerminal(out, console);
+    PrintStream summary = OutputTarget.isStandardOutput(out) ? console.err() : console.out();
     return client -> {
       try (OutputTarget file = OutputTarget.forExport(out, console)) {
         Tenants.Exported exported;
@@ -62,7 +65,7 @@ public final class TenantExport extends ClusterVerb {
           throw e;
         }
         file.finish();
-        console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
+        summary.println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
         // notCarried() lists what the file leaves out.
         exported.notCarried()

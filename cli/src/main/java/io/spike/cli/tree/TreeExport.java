@@ -56,7 +56,7 @@ public final class TreeExport extends ClusterVerb {
         .with(Flag.value("NAME", "export only this namespace, without the cluster's global secrets", NAMESPACE))
         .with(Flag.value("FORMAT", "json or yaml (default: json; yaml if a FOLDER is written to a .yaml or .yml file)",
             FORMAT).withChoices("json", "yaml"))
-        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)));
+        .with(Flag.value("FILE", "write to this file, which is private if it is new; - prints", "-o", OUT)));
   }
 
   @Override
@@ -77,7 +77,7 @@ public final class TreeExport extends ClusterVerb {
     return client -> {
       byte[] file = export(client, selection, format, console);
       try {
-        OutputTarget.writeAll(out.equals("-") ? "" : out, console, file);
+        OutputTarget.writeAll(out, console, file);
       } finally {
         Arrays.fill(file, (byte) 0);
       }

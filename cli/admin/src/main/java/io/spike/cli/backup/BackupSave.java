@@ -25,7 +25,7 @@ public final class BackupSave extends ClusterVerb {
   protected Command declareCommand() {
     return Command.named("save", "<file>",
         "Save an encrypted backup of the whole cluster to a file.",
-        "The backup cannot be decrypted without recovery shards. The file is readable only by its owner and\n"
+        "The backup cannot be decrypted without recovery shards. A new file is readable only by its owner and\n"
             + "appears only when it is complete." + "\n\nExample:" + "\n  spike operator backup save spike.backup");
   }
 
@@ -33,7 +33,7 @@ public final class BackupSave extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     // The summary would become part of the backup.
-    if (name.isEmpty() || isStandardOutput(name, console))
+    if (OutputTarget.isStandardOutput(name) || isStandardOutput(name, console))
       throw CommandException.usage("a backup cannot be saved to standard output; name a file.");
     if (isSpecialFile(name, console))
       throw CommandException

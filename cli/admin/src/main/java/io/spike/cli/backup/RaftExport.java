@@ -40,6 +40,8 @@ public final class RaftExport implements Verb {
   @Override
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
+    if (OutputTarget.isStandardOutput(name))
+      throw CommandException.usage("a backup cannot be saved to standard output; name a file.");
     String dataDirectory = parsed.value(DATA_DIR, console.variable("SPIKE_NEXUS_DATA_DIR"));
     if (dataDirectory.isEmpty())
       throw CommandException.usage("specify the node's data directory with " + DATA_DIR + ".");

@@ -140,6 +140,10 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return in == System.in && isTerminal(0);
   }
 
+  public boolean isStdoutTerminal() {
+    return in == System.in && isTerminal(1);
+  }
+
   /** Whether a person can answer a prompt: standard error is a terminal, and standard input is not redirected. */
   public boolean isInteractive() {
     return terminal && (in != System.in || isStdinTerminal());

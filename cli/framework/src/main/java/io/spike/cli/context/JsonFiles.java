@@ -51,7 +51,7 @@ public final class JsonFiles {
   static void write(Path file, Object document, Console console) throws CommandException {
     try {
       Path target = Files.exists(file) ? file.toRealPath() : file;
-      OutputTarget.writeAll(target.toString(), console, format(document).getBytes(UTF_8));
+      OutputTarget.writePrivate(target.toString(), console, format(document).getBytes(UTF_8));
     } catch (IOException e) {
       throw CommandException.usage("the file '" + file + "' cannot be written: " + e.getMessage() + ".");
     }
