@@ -1,192 +1,211 @@
 package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.HeldPorts;
-import io.spike.testkit.Link;
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.InProcessCli;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the code of docs/getting-started/applications.md. A proxy in front of the token listener causes the outages. */
+/** Runs the cases of docs/getting-started/applications.md with real programs. Only paths and addresses are replaced. */
 @Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 @SuppressWarnings("NullAway.Init")
 class ApplicationsIT {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String KEEPS_FIRST_VALUE = "(?s)keeping the last values.*database user: first";
+  private static final int ROTATIONS = 10;
+  /** Opens a connection for each query, and finishes the current one before it stops. */
+  private static final String SHOP = """
+      #!/usr/bin/env python3
+      import os, signal, subprocess, sys, yaml
+      stop = []
+      signal.signal(signal.SIGTERM, lambda *_: stop.append(True))
+      database = yaml.safe_load(open(sys.argv[2]))["database"]
+      queries = 0
+      while not stop:
+          url = f"postgres://{database['user']}@127.0.0.1:{os.environ['PGPORT']}/shop"
+          result = subprocess.run(["psql", "-Xwq", url, "-c", "select pg_sleep(0.1)"], capture_output=True, text=True,
+                                  env=os.environ | {"PGPASSWORD": database["password"]})
+          queries += 1
+          if result.returncode or queries == 1:
+              print("FAILED " + result.stderr if result.returncode else "works with " + database["password"], flush=True)
+      """;
 
   private final HeldPorts ports = new HeldPorts();
   private ProcessCluster cluster;
   private Map<String, String> admin;
   private Path directory;
-  private Link link;
+  private String addresses;
 
   @BeforeAll
   void createRole(@TempDir Path temporary) throws Exception {
     // Not the shared cluster, where the page's issuer would be visible to every tenant.
-    cluster = ProcessCluster.start(temporary.resolve("cluster"), "--nodes", "1", "--keepers", "1");
+    cluster = ProcessCluster.start(temporary.resolve("cluster"));
     admin = cluster.environment();
     directory = temporary;
-    link = new Link(ports.next(), URI.create(String.valueOf(admin.get("VAULT_ADDR"))).getPort());
-    assertThat(run(admin, block("sh"))).as(output()).isZero();
-  }
-
-  @BeforeEach
-  void reset() throws IOException {
-    link.heal();
-    trustCluster();
-    putUser("first");
+    List<String> listeners = new ArrayList<>();
+    for (String node : cluster.processes().keySet().stream().filter(name -> name.startsWith("n")).toList()) {
+      listeners.add("https://localhost:"
+          + String.valueOf(cluster.environmentOf(node).get("SPIKE_NEXUS_VAULT_PORT")).replaceFirst(".*:", ""));
+    }
+    addresses = String.join(",", listeners);
+    Files.copy(Path.of(String.valueOf(admin.get("VAULT_CACERT"))), directory.resolve("ca.crt"));
+    Script.run(directory, admin, 0, block("spike auth issuer create"));
   }
 
   @AfterAll
   void close() throws IOException {
-    try (ports; ProcessCluster _ = cluster) {
-      link.close();
+    try (ports) {
+      cluster.close();
+    }
+  }
+
+  /** The page's code block with this text, for this machine. */
+  private String block(String text) throws IOException {
+    return rawBlock(text).replaceAll("/etc/(shop|nginx)|/usr/local/bin", directory.toString()).replace("/usr/bin/", "")
+        .replace("https://spike.example.org:8200", addresses);
+  }
+
+  private static String rawBlock(String text) throws IOException {
+    return Pattern.compile("(?s)```\\w+\n(.*?)```")
+        .matcher(Files.readString(Spike.root().resolve("docs/getting-started/applications.md"))).results()
+        .map(found -> found.group(1)).filter(block -> block.contains(text)).findFirst().orElseThrow();
+  }
+
+  private String admin(String command) {
+    return InProcessCli.run(admin, command.split(" ")).orFail().out();
+  }
+
+  @Test
+  void laptopGetsFolderConnectionStringAndOverride() throws Exception {
+    Files.writeString(directory.resolve(".env"), "LOG_LEVEL=debug\n");
+    String output = Script.run(directory, admin, 0,
+        block("spike secret put dev/") + block("npm start").replace("npm start", "env"));
+    assertThat(output.lines()).containsAll(block("STRIPE_KEY=").lines().toList());
+  }
+
+  @Test
+  void nginxServesReplacedCertificateWithoutFailedRequest() throws Exception {
+    Prerequisites.requireCommand("nginx", "nginx", "-v");
+    int port = ports.next();
+    Files.writeString(directory.resolve("nginx.conf"), """
+        pid nginx.pid;
+        events {}
+        http {
+          access_log off;
+          client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
+          server { listen 127.0.0.1:%d ssl; ssl_certificate site.crt; ssl_certificate_key site.key; return 200 ok; }
+        }
+        """.formatted(port));
+    Path office = Files.createDirectory(directory.resolve("office"));
+    String issue = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=$NAME -keyout site.key "
+        + "-out site.crt; " + block("crt=@site.crt");
+    Script.run(office, admin, 0, "NAME=old; " + issue);
+    String request = "curl -ksS --noproxy '*' -w '%{certs}' https://127.0.0.1:" + port;
+    try (Script nginx = Script.start(directory, Map.of(), block("daemon off").replace("spike run", "exec spike run")
+        .replace("-- nginx", "-- nginx -p " + directory + " -c nginx.conf -e stderr"));
+        Script visitor = Script.start(directory, Map.of(), "until " + request + " &> /dev/null; do sleep 0.1; done; "
+            + "while :; do " + request + " | grep -m 1 Subject: || echo FAILED; done")) {
+      visitor.awaitOutput("CN ?= ?old");
+      Script.run(office, admin, 0, "NAME=new; " + issue);
+      visitor.awaitOutput("(CN ?= ?new.*){20}");
+      assertThat(visitor.output()).doesNotContain("FAILED");
+      assertThat(nginx.output()).isEqualTo(block("sending SIGHUP"));
+      visitor.close();
+
+      nginx.signal("QUIT");
+      nginx.assertExitsWith(0);
     }
   }
 
   @Test
-  void unitStartsProgramWithSecretAndWithoutCredentials() throws Exception {
-    String unit = block("ini");
-    assertThat(Spike.root().resolve("examples/applications/shop.service")).hasContent(unit);
-    String command = unit.replaceFirst("(?s).*ExecStart=/usr/bin/(.*)/usr/local/bin/shop.*", "exec $1");
-    Path home = Files.createDirectory(directory.resolve("home"));
-    Map<String, String> service = Map.of("SPIKE_ADDR", address(), "CREDENTIALS_DIRECTORY", directory.toString(), "HOME",
-        home.toString(), "XDG_CONFIG_HOME", "", "SPIKE_CONFIG", "");
-
-    link.refuse();
-    assertThat(run(service, "SPIKE_HTTP_CLIENT_TIMEOUT=1s " + command + "echo started")).as(output()).isEqualTo(2);
-    assertThat(output()).contains("Failed to connect").doesNotContain("started");
-
-    link.heal();
-    assertThat(run(service, command + "env")).as(output()).isZero();
-    assertThat(output()).contains("DB_USER=first", "DB_PASSWORD=example").doesNotContain("SPIKE_TOKEN", "=s.",
-        Files.readString(directory.resolve("secret-id")).strip());
-    assertThat(home).isEmptyDirectory();
-
-    run(service, command.replace(" run ", " run --keep-token ") + "printenv SPIKE_TOKEN");
-    assertThat(output()).startsWith("s.");
+  void vaultAgentRendersItsTemplate() throws Exception {
+    Prerequisites.requireCommand("Vault", "vault", "version");
+    admin("secret put shop/db password=for-agent");
+    Files.writeString(directory.resolve("role-id"), "shop");
+    Files.writeString(directory.resolve("agent.hcl"), block("auto_auth").replace(addresses, addresses.split(",", -1)[0]));
+    Script.run(directory, Map.of("no_proxy", "localhost"), 0, "exec vault agent -config=agent.hcl -exit-after-auth");
+    assertThat(directory.resolve("password")).hasContent("for-agent");
   }
 
+  /** It leaves the cluster stopped. */
   @Test
-  void pythonSurvivesOutage() throws Exception {
-    Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
-    save("python", "shop.py");
-    assertSurvivesOutage("python3 shop.py");
-  }
+  @Order(Integer.MAX_VALUE)
+  void serviceSurvivesRotationsFailoverAndRebootDuringOutage() throws Exception {
+    Prerequisites.requireCommand("PostgreSQL", "pg_config");
+    assertThat(Spike.root().resolve("examples/applications/shop.service")).hasContent(rawBlock("[Service]"));
+    Files.writeString(directory.resolve("shop"), SHOP).toFile().setExecutable(true);
+    Files.writeString(directory.resolve("shop.yaml.tpl"), block("|yaml}}"));
+    Script.run(directory, Map.of(), 0, block("/dev/urandom") + "cp offline-key spike-offline-key");
+    try (Script postgres = Script.start(directory, Map.of(), "exec " + Spike.root().resolve("examples/postgres.sh"))) {
+      try {
+        postgres.awaitOutput("listening on");
+        String port = postgres.output().replaceFirst("(?s).*127.0.0.1:(\\d+).*", "$1");
+        String service = block("[Service]").replaceFirst("(?s).*Environment=(.*?)\nExecStart=(.*?)\n#.*", "$1 exec $2");
+        Map<String, String> systemd = Map.of("CREDENTIALS_DIRECTORY", directory.toString(), "STATE_DIRECTORY",
+            directory.toString(), "PGPORT", port);
+        String password = rotateUnderLoad(port, systemd, service);
 
-  /** Compiling the standard library takes too long for CI. */
-  @Test
-  @Tag("nightly")
-  void goSurvivesOutage() throws Exception {
-    Prerequisites.requireCommand("go", "go", "version");
-    save("go", "shop.go");
-    assertThat(run(Map.of(), "CGO_ENABLED=0 exec go build shop.go")).as(output()).isZero();
-    assertSurvivesOutage("./shop");
-  }
-
-  @Test
-  void nodeSurvivesOutage() throws Exception {
-    Prerequisites.requireCommand("Node.js", "node", "--version");
-    save("js", "shop.mjs");
-    assertSurvivesOutage("node shop.mjs");
-  }
-
-  private void assertSurvivesOutage(String command) throws Exception {
-    Map<String, String> variables = Map.of("VAULT_ADDR", address(), "VAULT_CACERT", "ca.crt", "SECRET_ID_FILE",
-        "secret-id", "no_proxy", "localhost");
-    link.refuse();
-    assertThat(run(variables, "exec " + command)).as(output()).isEqualTo(1);
-    assertThat(output()).containsIgnoringCase("refused");
-
-    link.heal();
-    Process program = start(variables, "exec " + command);
-    try {
-      awaitOutput("database user: first");
-      link.refuse();
-      putUser("second");
-      awaitOutput(KEEPS_FIRST_VALUE);
-
-      // As if the cluster had returned with a CA that the file does not have yet.
-      byte[] other = DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle().getFirst().getEncoded();
-      Files.writeString(directory.resolve("ca.crt"), "-----BEGIN CERTIFICATE-----\n"
-          + Base64.getMimeEncoder().encodeToString(other) + "\n-----END CERTIFICATE-----\n");
-      link.heal();
-      awaitOutput("keeping the last values.*certificate");
-      trustCluster();
-      awaitOutput("database user: second");
-    } finally {
-      program.destroyForcibly().waitFor();
+        cluster.killAll();
+        try (Script shop = Script.start(directory, systemd, "SPIKE_HTTP_CLIENT_TIMEOUT=1s " + service)) {
+          shop.awaitOutput("offline copy of .*works with " + Pattern.quote(password));
+          shop.signal("TERM");
+          shop.assertExitsWith(0);
+        }
+      } finally {
+        // Its trap removes the server's data.
+        postgres.process().destroy();
+        postgres.process().waitFor();
+      }
     }
   }
 
-  private String address() {
-    return "https://localhost:" + link.port();
-  }
-
-  private void trustCluster() throws IOException {
-    Files.write(directory.resolve("ca.crt"), Files.readAllBytes(Path.of(String.valueOf(admin.get("VAULT_CACERT")))));
-  }
-
-  private void putUser(String name) {
-    InProcessCli.run(admin, "secret", "put", "shop/db", "db_user=" + name, "db_password=example").orFail();
-  }
-
-  /** Shortens only the refresh interval. */
-  private void save(String language, String file) throws IOException {
-    Files.writeString(directory.resolve(file), block(language).replace(" = 60", " = 1"));
-  }
-
-  private static String block(String language) throws IOException {
-    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-        .matcher(Files.readString(Spike.root().resolve("docs/getting-started/applications.md"))).results().findFirst()
-        .orElseThrow().group(1);
-  }
-
-  private Process start(Map<String, String> variables, String script) throws IOException {
-    ProcessBuilder shell = Spike.command().command("bash", "-ec", script).directory(directory.toFile())
-        .redirectErrorStream(true).redirectOutput(directory.resolve("output").toFile());
-    shell.environment().putAll(variables);
-    shell.environment().put("PATH", Spike.root() + ":" + System.getenv("PATH"));
-    return shell.start();
-  }
-
-  private int run(Map<String, String> variables, String script) throws IOException, InterruptedException {
-    Process process = start(variables, script);
-    try {
-      return process.waitFor();
-    } finally {
-      process.destroyForcibly();
+  /** Returns the last password. */
+  private String rotateUnderLoad(String port, Map<String, String> systemd, String service) throws Exception {
+    Files.writeString(directory.resolve("targets.yaml"), "targets: {db: {kind: postgresql, url: 'jdbc:postgresql://127.0.0.1:"
+        + port + "/shop', admin: db/admin, secrets: {shop/db: [shop_a, shop_b]}}}");
+    admin("secret put db/admin username=rotator password=admin-Zr7m2VcN");
+    admin("secret put shop/db username=shop_a password=first-Kp4x9TqW");
+    admin("access grant spiffe://spike.ist/rotator shop/ --as rotator");
+    admin("access grant spiffe://spike.ist/rotator db/ --as rotator");
+    admin("secret rotation set shop/db --target db --every 30d");
+    try (Script _ = Script.start(directory, admin, "exec spike dev as --data-dir " + cluster.directory()
+        + " spiffe://spike.ist/rotator -- spike rotator --targets targets.yaml");
+        Script shop = Script.start(directory, systemd, service)) {
+      String password = "first-Kp4x9TqW";
+      shop.awaitOutput("works with " + password);
+      for (int rotation = 1; rotation <= ROTATIONS; rotation++) {
+        if (rotation == ROTATIONS / 2)
+          cluster.kill("leader");
+        admin("secret rotate shop/db");
+        password = admin("secret get shop/db password").strip();
+        shop.awaitOutput("works with " + Pattern.quote(password));
+      }
+      shop.signal("TERM");
+      shop.assertExitsWith(0);
+      assertThat(shop.output()).doesNotContain("FAILED");
+      assertThat(shop.output().lines().filter(line -> line.startsWith("works"))).hasSize(ROTATIONS + 1);
+      return password;
     }
-  }
-
-  private String output() throws IOException {
-    return Files.readString(directory.resolve("output"));
-  }
-
-  private void awaitOutput(String pattern) {
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(output()).containsPattern(pattern));
   }
 }

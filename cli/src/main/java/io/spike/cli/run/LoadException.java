@@ -1,5 +1,6 @@
 package io.spike.cli.run;
 
+import io.spike.api.ErrorCause;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeException;
 
@@ -35,7 +36,7 @@ final class LoadException extends Exception {
     return switch (failure.kind()) {
       case DENIED, NOT_FOUND, GONE, CLOSED, INVALID -> Kind.DENIAL;
       case QUOTA, CONFLICT -> Kind.OTHER;
-      case NOT_READY -> Kind.OUTAGE;
+      case NOT_READY -> failure.errorCause() == ErrorCause.SEALED_BY_OPERATOR ? Kind.DENIAL : Kind.OUTAGE;
       case UNAVAILABLE -> failure.isCertificateRejected() ? Kind.OTHER : Kind.OUTAGE;
     };
   }

@@ -1,5 +1,6 @@
 package io.spike.cli.run;
 
+import io.spike.api.OfflineCopyRequest;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Durations;
 import io.spike.cli.command.GlobalOptions;
@@ -37,7 +38,6 @@ final class OfflineCopy {
   private static final String CREDENTIAL = "spike-offline-key";
   private static final int MIN_KEY_BYTES = 32;
   private static final int MAX_KEY_BYTES = 4096;
-  private static final Duration LONGEST_MAX_AGE = Duration.ofDays(30);
   /** A clock that is further behind the copy has been reset, and says nothing about its age. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
@@ -71,7 +71,7 @@ final class OfflineCopy {
     if (!parsed.has(FILE))
       return null;
     Duration maxAge = GlobalOptions.duration(MAX_AGE, Durations.daysToHours(parsed.value(MAX_AGE, "")));
-    if (maxAge.compareTo(LONGEST_MAX_AGE) > 0 || maxAge.toSeconds() < 1)
+    if (maxAge.compareTo(OfflineCopyRequest.MAX_AGE) > 0 || maxAge.toSeconds() < 1)
       throw CommandException.usage(MAX_AGE + " must be from 1s to 30d.");
     Path file = console.directory().resolve(parsed.value(FILE, "")).toAbsolutePath();
     if (!Files.isDirectory(file.resolveSibling(".")) || !Files.isWritable(file.resolveSibling(".")))

@@ -46,10 +46,8 @@ public final class Changes {
    *     expires or temporary access ends earlier
    */
   public Duration keepOffline(Map<String, Position> secrets, Duration maxAge) {
-    Map<String, String> positions = new HashMap<>();
-    secrets.forEach((path, position) -> positions.put(path, position.toString()));
     return Duration.ofMillis(
-        client.call(SecretEndpoints.KEEP_OFFLINE, new OfflineCopyRequest(positions, maxAge.toMillis())).keepMillis());
+        client.call(SecretEndpoints.KEEP_OFFLINE, new OfflineCopyRequest(toWire(secrets), maxAge.toMillis())).keepMillis());
   }
 
   /**
@@ -88,9 +86,13 @@ public final class Changes {
    * @param secrets their paths, each with the {@linkplain SpikeClient#callWithPosition position} at which it was read
    */
   public void watchSecrets(String id, Map<String, Position> secrets, Consumer<CacheWatchLine> listener) {
+    CacheWatchCall.run(caller, new CacheWatchRequest(id, CacheWatchRequest.MAX_INTERVAL_MILLIS, toWire(secrets)), () -> {},
+        listener);
+  }
+
+  private static Map<String, String> toWire(Map<String, Position> secrets) {
     Map<String, String> positions = new HashMap<>();
     secrets.forEach((path, position) -> positions.put(path, position.toString()));
-    CacheWatchCall.run(caller, new CacheWatchRequest(id, CacheWatchRequest.MAX_INTERVAL_MILLIS, positions), () -> {},
-        listener);
+    return positions;
   }
 }
