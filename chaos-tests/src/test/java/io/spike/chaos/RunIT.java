@@ -167,7 +167,7 @@ class RunIT {
 
   @Test
   void failuresKeepFileAndProgram() throws Exception {
-    try (Script app = start(IMPATIENT + RUN + "--watch --signal HUP --file ./pw=APP/db:password -- sh -c "
+    try (Script app = start(RUN + "--watch --signal HUP --file ./pw=APP/db:password -- sh -c "
         + "'trap \"echo reloaded \\$(cat pw)\" HUP; echo started; " + IDLE + "'")) {
       app.awaitOutput("started");
       link.refuse();
@@ -175,7 +175,7 @@ class RunIT {
       admin("secret put APP/db pasword=typo");
       link.heal();
       app.awaitOutput("has no key 'password'");
-      admin("access revoke approle:APP APP/ --yes");
+      admin("access revoke approle:APP APP/");
       app.awaitOutput("keeping the last values: Unauthorized");
       admin("secret put APP/db password=second");
       assertThat(directory.resolve("pw")).hasContent("first");
@@ -252,7 +252,7 @@ class RunIT {
       app.awaitOutput("has first");
       link.heal();
       app.awaitOutput("has second");
-      admin("access revoke approle:APP APP/ --yes");
+      admin("access revoke approle:APP APP/");
       app.awaitOutput("deleted the offline copy");
     }
     link.refuse();
@@ -273,7 +273,7 @@ class RunIT {
   @Test
   void offlineCopyEndsWithTemporaryGrant() throws Exception {
     Instant end = Instant.now().plusSeconds(10).truncatedTo(ChronoUnit.SECONDS);
-    admin("access revoke approle:APP APP/ --yes");
+    admin("access revoke approle:APP APP/");
     admin("access grant approle:APP APP/ --as reader --until " + end);
     run(0, OFFLINE + "APP/db -- true");
     link.refuse();

@@ -1,9 +1,9 @@
 package io.spike.cli.run;
 
 import io.spike.api.OfflineCopyRequest;
+import io.spike.api.text.GoDuration;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Durations;
-import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -70,9 +70,7 @@ final class OfflineCopy {
     parsed.rejectDependentsWithout(FILE, KEY, MAX_AGE);
     if (!parsed.has(FILE))
       return null;
-    Duration maxAge = GlobalOptions.duration(MAX_AGE, Durations.daysToHours(parsed.value(MAX_AGE, "")));
-    if (maxAge.compareTo(OfflineCopyRequest.MAX_AGE) > 0 || maxAge.toSeconds() < 1)
-      throw CommandException.usage(MAX_AGE + " must be from 1s to 30d.");
+    Duration maxAge = parseMaxAge(parsed.value(MAX_AGE, ""));
     Path file = console.directory().resolve(parsed.value(FILE, "")).toAbsolutePath();
     if (!Files.isDirectory(file.resolveSibling(".")) || !Files.isWritable(file.resolveSibling(".")))
       throw CommandException.usage(FILE + ": " + file.getParent() + " is not a writable directory.");
@@ -80,6 +78,17 @@ final class OfflineCopy {
       throw CommandException.usage(FILE + ": " + file
           + " exists, and is not an offline copy that you can read; remove it, or name another file.");
     return new OfflineCopy(file, readKey(parsed, console), maxAge, selection.describeSources(), console);
+  }
+
+  private static Duration parseMaxAge(String text) throws CommandException {
+    try {
+      Duration maxAge = GoDuration.parse(Durations.daysToHours(text), OfflineCopyRequest.MAX_AGE);
+      if (maxAge.toSeconds() >= 1)
+        return maxAge;
+    } catch (IllegalArgumentException _) {
+      // Its message has the limit in hours.
+    }
+    throw CommandException.usage(MAX_AGE + " takes a duration from 1s to 30d, such as 12h or 7d.");
   }
 
   private static boolean isCopy(Path file) {
