@@ -16,10 +16,17 @@ const ASSIGNMENT_START = new RegExp(
 );
 const REFERENCE = /\$(?:\{([^}\n]*)}|([A-Za-z_]\w*))/g;
 const REFERENCE_WITH_DEFAULT = new RegExp(`^([A-Za-z_]\\w*)(:?)-(${DOT}*)$`);
-const YAML_FLOW = new RegExp(`^(?:\\{${DOT}*}|\\[${DOT}*])(?:[${S}]+#${DOT}*)?[${S}]*$`);
+const COMPLEX_DEFAULT = /\$\{\w+:?-[^}{$'"]*(?:[{$'"]|$)/;
+const PROPERTIES_COMMENT = /^(?:!|#\w{3} \w{3} \d\d \d\d:\d\d:\d\d \S+ \d{4})/;
+const PROPERTIES_VALUE = /\\(?:[=:#! ]|u[\da-fA-F]{4})|[ \t,]\\$|\$\{[\w.]+:[^-?+=]/;
 const AFTER_QUOTE = new RegExp(`^;?[${S}]*(?:[${S}]#.*)?$`, "s");
 const SOPS_MAC = /(?:"mac"\s*:\s*"|^[ \t]+mac: "?|^sops_mac=|^mac *= )ENC\[AES256_GCM,/m;
 const SINGLE_QUOTE_ADVICE = "; use single quotes for a literal value";
+const PROPERTIES_ERROR = `this looks like a .properties file; ${advice("properties")}, or in a .env file, put the value in single quotes`;
+
+function advice(format: string): string {
+  return `use 'spike secret put PATH --file FILE --file-format ${format}'`;
+}
 
 export interface EnvFile {
   /** At least one, in file order. */
@@ -30,6 +37,8 @@ export interface EnvFile {
 /** Errors give the line number but never its text, which may be secret. */
 export async function readEnvFile(file: File): Promise<EnvFile> {
   const { name } = file;
+  const format = /\.(properties|json|ya?ml)$/.exec(name.toLowerCase())?.[1]?.replace("yml", "yaml");
+  if (format) throw new Error(`${name}: is not named like a .env file; ${advice(format)}.`);
   if (file.size > MAX_BYTES) throw new Error(`${name}: is larger than the limit of ${MAX_BYTES} bytes.`);
   const text = decode(name, new Uint8Array(await file.arrayBuffer()));
   const encrypted = new Error(`${name}: is still encrypted with sops; import the output of 'sops decrypt FILE'.`);
@@ -100,6 +109,7 @@ class Parser {
     while (true) {
       this.offset = skipWhitespace(text, this.offset);
       if (this.offset === text.length) break;
+      if (PROPERTIES_COMMENT.test(this.restOfLine())) throw this.error(this.offset, PROPERTIES_ERROR);
       if (text[this.offset] === "#") this.offset = this.lineEnd();
       else this.parseAssignment();
     }
@@ -111,8 +121,8 @@ class Parser {
     return syntaxError(this.name, this.text, position, reason);
   }
 
-  private lineEnd(from = this.offset): number {
-    const end = this.text.indexOf("\n", from);
+  private lineEnd(): number {
+    const end = this.text.indexOf("\n", this.offset);
     return end < 0 ? this.text.length : end;
   }
 
@@ -130,7 +140,12 @@ class Parser {
       if (text[this.linesCountedUpTo] === "\n") this.line++;
     }
     const [start, key] = ASSIGNMENT_START.exec(this.restOfLine()) ?? [];
+    if (text[begin] === "{") throw this.error(begin, `this looks like JSON; ${advice("json")}`);
+    if (start ? start.endsWith(":") : text.startsWith("---", begin)) {
+      throw this.error(begin, `this looks like YAML; ${advice("yaml")}, or write KEY=value`);
+    }
     if (!start || !key) throw this.error(begin, "expected KEY=value");
+    if (key.includes("\\")) throw this.error(begin, PROPERTIES_ERROR);
     const invalid = keyError(key);
     if (invalid) throw this.error(begin, invalid);
     this.offset += start.length;
@@ -140,13 +155,8 @@ class Parser {
       value = this.parseBackticked();
     } else if (this.isQuote(this.offset)) {
       value = this.parseQuoted();
-    } else if (start.endsWith(":") && this.opensYamlStructure(begin)) {
-      throw this.error(
-        begin,
-        "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or quote the value",
-      );
     } else {
-      value = this.parseUnquoted(this.offset > begin + start.length);
+      value = this.parseUnquoted(key, this.offset > begin + start.length);
     }
     if (value.includes("\0")) throw this.error(begin, "the value contains a NUL character");
     const before = this.lineByKey.get(key);
@@ -157,24 +167,17 @@ class Parser {
     this.values.set(key, value);
   }
 
-  private opensYamlStructure(begin: number): boolean {
-    if (YAML_FLOW.test(this.restOfLine())) return true;
-    const indent = begin - (this.text.lastIndexOf("\n", begin) + 1);
-    for (let start = this.lineEnd() + 1; start < this.text.length; start = this.lineEnd(start) + 1) {
-      const line = this.text.slice(start, this.lineEnd(start));
-      const content = line.slice(skipWhitespace(line, 0));
-      if (content && !content.startsWith("#")) return line.length - content.length > indent || content.startsWith("- ");
-    }
-    return false;
-  }
-
-  private parseUnquoted(spaceBefore: boolean): string {
+  private parseUnquoted(key: string, spaceBefore: boolean): string {
     const begin = this.offset;
     const rest = this.restOfLine();
     this.offset = this.lineEnd();
     // A '#' after a space starts a comment; directly after '=' it is part of the value.
     const comment = rest.search(spaceBefore ? /(?:^|[ \t])#/ : /[ \t]#/);
     const value = strip(comment < 0 ? rest : rest.slice(0, comment));
+    const isContinued = value.endsWith("\\") && /^\n[ \t]/.test(this.text.slice(this.offset, this.offset + 2));
+    if (PROPERTIES_VALUE.test(value) || isContinued || (key.includes(".") && (comment >= 0 || value.includes("\\")))) {
+      throw this.error(begin, PROPERTIES_ERROR);
+    }
     if (/^[“”‘’„]/.test(value)) throw this.error(begin, "the value starts with a typographic quote; use ' or \"");
     if (value.startsWith("-----BEGIN ") && !value.includes("-----END ")) {
       throw this.error(begin, "a multi-line value must be quoted");
@@ -254,6 +257,12 @@ class Parser {
   private expandReferences(value: string, position: number): string {
     if (/\$\(|`[^`]*`/.test(value)) {
       throw this.error(position, `command substitution is not supported${SINGLE_QUOTE_ADVICE}`);
+    }
+    if (value.includes("$$")) {
+      throw this.error(position, `Compose reads $$ as one dollar sign, and other tools do not${SINGLE_QUOTE_ADVICE}`);
+    }
+    if (COMPLEX_DEFAULT.test(value)) {
+      throw this.error(position, "tools disagree on a default with $, braces or quotes; write the value itself");
     }
     return value.replace(REFERENCE, (reference, braced: string | undefined, bare: string) => {
       if (braced === undefined) {

@@ -57,7 +57,6 @@ class EnvFileTest {
       `  K = v  `               | v
       export K=v                | v
       export\tK="v"             | v
-      K: v                      | v
       K=                        | ``
       K=''                      | ``
       K= # to be set            | ``
@@ -80,7 +79,7 @@ class EnvFileTest {
       K='it\\'s'                | it's
       K="it's"                  | it's
       K='$(id) ${HOME}'         | $(id) ${HOME}
-      K=pa$$word$               | pa$$word$
+      K=pa$word$                | pa$word$
       K="a^b"                   | a^b
       K='a^^#b^K=c'             | a^^#b^K=c
       """)
@@ -145,21 +144,9 @@ class EnvFileTest {
         .hasMessage("-, line 3: " + reason + ".").hasMessageNotContaining("canary");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"db:\n  pw: canary\n", "db: # comment\r\n\r\n\t# more\r\n\tpw: canary\r\n",
-      "  db:\n    pw: canary\n", "hosts:\n- canary\n", "hosts:\n  - name: canary\n", "env:\n  PW=canary\n",
-      "cert: |\n  Y2FuYXJ5==\n", "db: &base\n  pw: canary\n", "db: {pw: canary}\n", "hosts: [canary, b]\n",
-      "url: canary\n  more=text\n"})
-  void nestedYamlIsRejected(String file) {
-    assertThatThrownBy(() -> read("# first\n" + file)).hasMessageContainingAll("line 2", "nested YAML", "--json")
-        .hasMessageNotContaining("canary");
-  }
-
   @Test
-  void flatYamlAndIndentedAssignmentsAreAccepted() throws CommandException {
-    assertThat(read("  A:\n  B: 'x\n    y'\n\n      # comment\n  C: \"[c]\"\n"))
-        .isEqualTo(Map.of("A", "", "B", "x\n    y", "C", "[c]"));
-    assertThat(read("A=\n  B=[b]\n")).isEqualTo(Map.of("A", "", "B", "[b]"));
+  void expansionIsLimited() {
+    assertThatThrownBy(() -> read("K=v\n" + "K=${K}${K}\n".repeat(64))).hasMessageContaining("too large");
   }
 
   @ParameterizedTest

@@ -273,7 +273,7 @@ class SecretCommandsTest {
       secret delete a -v 1,abc       | Invalid version number: abc
       secret delete a -v -1          | Negative version number: -1
       secret undelete a -v 1,-2      | Negative version number: -2
-      secret get a -f xml            | invalid format 'xml'. Valid formats are: human/h/plain/p, json/j, yaml/y, env, dotenv, docker-env
+      secret get a -f xml            | invalid format 'xml'. Valid formats are: human/h/plain/p, json/j, yaml/y, env, dotenv, docker-env, compose, properties
       secret list -f JSON            | invalid format 'JSON'. Valid formats are: human/h/plain/p, json/j, yaml/y
       secret put a novalue           | Invalid key-value pair: argument 1 has no '='.
       secret put a k=v novalue       | Invalid key-value pair: argument 2 has no '='.
@@ -304,7 +304,7 @@ class SecretCommandsTest {
       secret put a --literal @file   | Invalid key-value pair: argument 1 has no '='.
       secret put a -                 | -: expected a JSON object of keys and values.
       secret put a k=v --cas x       | Invalid version number: x
-      secret patch a                 | nothing to change; specify key=value, --env-file or --remove KEY.
+      secret patch a                 | nothing to change; specify key=value, --file or --remove KEY.
       secret patch a k=v --remove k  | the key 'k' cannot be both set and removed.
       secret destroy a --all -v 1    | --all cannot be used with --versions.
       secret get a b c --paths --raw | --raw applies to a single value and cannot be used with --paths.

@@ -36,6 +36,8 @@ class SopsFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"secret put a --env-file -", "secret patch a --env-file -", "secret put a --json -",
+      "secret put a --file - --file-format env", "secret put a --file - --file-format properties",
+      "secret put a --file - --file-format json", "secret put a --file - --file-format yaml",
       "secret put a -", "apply -f -", "policy apply -f -"})
   void encryptedFileIsRejectedBeforeConnecting(String command) {
     for (String file : List.of(DOTENV, JSON, YAML, JSON.replaceAll("\\s", ""))) {

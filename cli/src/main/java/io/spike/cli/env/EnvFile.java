@@ -1,5 +1,6 @@
 package io.spike.cli.env;
 
+import io.spike.api.Limits;
 import io.spike.api.secret.Validation;
 import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
@@ -25,7 +26,14 @@ public final class EnvFile {
   private static final Pattern REFERENCE_WITH_DEFAULT = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(:?)-(.*)");
   private static final Pattern COMMAND_SUBSTITUTION = Pattern.compile("\\$\\(|`[^`]*`");
   private static final Pattern COMMENT = Pattern.compile("(?:^|[ \\t])#.*");
-  private static final Pattern YAML_FLOW = Pattern.compile("(?:\\{.*}|\\[.*])(?:\\s++#.*+)?\\s*+");
+  /** A default with a reference, a brace or a quote, or without its end. */
+  private static final Pattern COMPLEX_DEFAULT = Pattern.compile("\\$\\{\\w++:?-[^}${'\"]*+(?!})");
+  /** A comment that only Java has, or the time that {@code Properties.store} writes. */
+  private static final Pattern PROPERTIES_COMMENT = Pattern
+      .compile("!|#\\w{3} \\w{3} \\d\\d \\d\\d:\\d\\d:\\d\\d \\S+ \\d{4}");
+  /** In an unquoted value: Java's escapes, a continued list, and Spring's default. */
+  private static final Pattern PROPERTIES_VALUE = Pattern
+      .compile("\\\\(?:[=:#! ]|u\\p{XDigit}{4})|[ \\t,]\\\\$|\\$\\{[\\w.]++:[^-?+=]");
   private static final String SINGLE_QUOTE_ADVICE = "; use single quotes for a literal value";
 
   private final String name;
@@ -35,6 +43,8 @@ public final class EnvFile {
   private final boolean hasCrlfEndings;
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, Integer> lineByKey = new LinkedHashMap<>();
+  /** References can double the size with every line. */
+  private long expandedChars;
   private int offset;
   /** The line of the current assignment, and the position up to which lines are counted. */
   private int line = 1;
@@ -54,6 +64,13 @@ public final class EnvFile {
    * @throws CommandException with the line number and the cause
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
+    FileFormat named = FileFormat.ofFileName(name).orElse(FileFormat.ENV);
+    if (named != FileFormat.ENV)
+      throw CommandException.usage(name + ": is not named like a .env file; " + named.advice() + ".");
+    return readAnyName(name, console);
+  }
+
+  static Map<String, byte[]> readAnyName(String name, Console console) throws CommandException {
     String text = TextFile.read(name, console);
     Map<String, String> values;
     try {
@@ -83,6 +100,11 @@ public final class EnvFile {
     return TextFile.syntaxError(name, text, position, reason);
   }
 
+  private CommandException propertiesError(int position) {
+    return syntaxError(position, "this looks like a .properties file; " + FileFormat.PROPERTIES.advice()
+        + ", or in a .env file, put the value in single quotes");
+  }
+
   private Map<String, String> parse() throws CommandException {
     while (true) {
       while (offset < text.length() && Character.isWhitespace(text.charAt(offset))) {
@@ -90,6 +112,8 @@ public final class EnvFile {
       }
       if (offset == text.length())
         break;
+      if (PROPERTIES_COMMENT.matcher(text).region(offset, lineEnd()).lookingAt())
+        throw propertiesError(offset);
       if (text.charAt(offset) == '#') {
         offset = lineEnd();
       } else {
@@ -108,9 +132,16 @@ public final class EnvFile {
         line++;
     }
     Matcher keyMatcher = ASSIGNMENT_START.matcher(text).region(offset, lineEnd());
-    if (!keyMatcher.lookingAt())
+    boolean isAssignment = keyMatcher.lookingAt();
+    if (text.startsWith("{", begin))
+      throw syntaxError(begin, "this looks like JSON; " + FileFormat.JSON.advice());
+    if (isAssignment ? keyMatcher.group().endsWith(":") : text.startsWith("---", begin))
+      throw syntaxError(begin, "this looks like YAML; " + FileFormat.YAML.advice() + ", or write KEY=value");
+    if (!isAssignment)
       throw syntaxError(begin, "expected KEY=value");
     String key = keyMatcher.group(1);
+    if (key.contains("\\"))
+      throw propertiesError(begin);
     String invalid = Validation.keyName(key);
     if (invalid != null)
       throw syntaxError(begin, invalid);
@@ -118,14 +149,9 @@ public final class EnvFile {
     while (offset < text.length() && (text.charAt(offset) == ' ' || text.charAt(offset) == '\t')) {
       offset++;
     }
-    if (keyMatcher.group().endsWith(":") && !isQuote(offset) && !text.startsWith("`", offset)
-        && opensYamlStructure(begin))
-      throw syntaxError(begin,
-          "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
-              + "quote the value");
     String value = text.startsWith("`", offset)
         ? parseBackticked()
-        : isQuote(offset) ? parseQuoted() : parseUnquoted(offset > keyMatcher.end());
+        : isQuote(offset) ? parseQuoted() : parseUnquoted(key, offset > keyMatcher.end());
     if (value.indexOf('\0') >= 0)
       throw syntaxError(begin, "the value contains a NUL character");
     Integer before = lineByKey.put(key, line);
@@ -134,26 +160,8 @@ public final class EnvFile {
     values.put(key, value);
   }
 
-  /** Whether the value of the {@code KEY:} at {@code begin} is a YAML collection, or continues on the following lines. */
-  private boolean opensYamlStructure(int begin) {
-    if (YAML_FLOW.matcher(text).region(offset, lineEnd()).matches())
-      return true;
-    int indent = begin - (text.lastIndexOf('\n', begin) + 1);
-    for (int start = lineEnd() + 1, end; start < text.length(); start = end + 1) {
-      end = lineEnd(start);
-      String content = text.substring(start, end).stripLeading();
-      if (!content.isEmpty() && !content.startsWith("#"))
-        return end - start - content.length() > indent || content.startsWith("- ");
-    }
-    return false;
-  }
-
   private int lineEnd() {
-    return lineEnd(offset);
-  }
-
-  private int lineEnd(int from) {
-    int end = text.indexOf('\n', from);
+    int end = text.indexOf('\n', offset);
     return end < 0 ? text.length() : end;
   }
 
@@ -161,7 +169,7 @@ public final class EnvFile {
     return position < text.length() && (text.charAt(position) == '\'' || text.charAt(position) == '"');
   }
 
-  private String parseUnquoted(boolean spaceBefore) throws CommandException {
+  private String parseUnquoted(String key, boolean spaceBefore) throws CommandException {
     int begin = offset;
     offset = lineEnd();
     String value = text.substring(begin, offset);
@@ -171,7 +179,13 @@ public final class EnvFile {
       value = value.substring(0, comment.start());
       break;
     }
+    boolean hasComment = begin + value.length() < offset;
     value = value.strip();
+    boolean isContinued = value.endsWith("\\") && (text.startsWith("\n ", offset) || text.startsWith("\n\t", offset));
+    // A key with a dot is no variable name, so whatever Java would read differently is evidence enough.
+    if (PROPERTIES_VALUE.matcher(value).find() || isContinued
+        || (key.contains(".") && (hasComment || value.contains("\\"))))
+      throw propertiesError(begin);
     if (!value.isEmpty() && "“”‘’„".indexOf(value.charAt(0)) >= 0)
       throw syntaxError(begin, "the value starts with a typographic quote; use ' or \"");
     if (value.startsWith("-----BEGIN ") && !value.contains("-----END "))
@@ -263,6 +277,10 @@ public final class EnvFile {
   private String expandReferences(String value, int position) throws CommandException {
     if (COMMAND_SUBSTITUTION.matcher(value).find())
       throw syntaxError(position, "command substitution is not supported" + SINGLE_QUOTE_ADVICE);
+    if (value.contains("$$"))
+      throw syntaxError(position, "Compose reads $$ as one dollar sign, and other tools do not" + SINGLE_QUOTE_ADVICE);
+    if (COMPLEX_DEFAULT.matcher(value).find())
+      throw syntaxError(position, "tools disagree on a default with $, braces or quotes; write the value itself");
     Matcher reference = REFERENCE.matcher(value);
     StringBuilder result = new StringBuilder();
     while (reference.find()) {
@@ -278,6 +296,9 @@ public final class EnvFile {
         replacement = fallback.group(3);
       if (replacement == null)
         throw syntaxError(position, "${...} refers to a key that no earlier line defines" + SINGLE_QUOTE_ADVICE);
+      expandedChars += replacement.length();
+      if (expandedChars > 2L * Limits.MAX_VALUE_BYTES)
+        throw syntaxError(position, "the expanded values are too large for a secret");
       reference.appendReplacement(result, Matcher.quoteReplacement(replacement));
     }
     return reference.appendTail(result).toString();

@@ -7,14 +7,18 @@ import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.io.TextFile;
+import io.spike.cli.io.YamlToJson;
 import io.spike.cli.line.CommandException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Reads keys and values from a JSON object, such as {@code spike secret get -f json} prints and Vault's command takes. */
+/** Reads keys and values from a JSON object, such as {@code spike secret get -f json} prints, or from a YAML mapping. */
 public final class JsonFile {
+
+  private static final Set<String> VAULT_RESPONSE = Set.of("request_id", "lease_duration", "data");
 
   private JsonFile() {}
 
@@ -41,26 +45,64 @@ public final class JsonFile {
 
   /** Returns the object as UTF-8 text without whitespace, which the caller wipes. Otherwise like {@link #read}. */
   public static byte[] readObject(String name, Console console) throws CommandException {
-    byte[] text = Utf8.encode(TextFile.requireDecrypted(name, TextFile.read(name, console)));
+    try (RawJson json = readJson(name, console)) {
+      if (KubernetesSecret.isManifest(json))
+        throw CommandException.usage(name + ": is a Kubernetes manifest; for the keys of a Secret, "
+            + FileFormat.JSON.advice() + ", or store the whole file with key=@FILE.");
+      return json.bytes();
+    }
+  }
+
+  static RawJson readJson(String name, Console console) throws CommandException {
+    String advice = FileFormat.ofFileName(name).filter(format -> format != FileFormat.JSON)
+        .map(format -> format == FileFormat.ENV
+            ? " For a .env file, use --env-file " + ShellWord.of(name) + "."
+            : " For this file, " + format.advice() + ".")
+        .orElse("");
+    return parse(name, TextFile.read(name, console), "expected a JSON object of keys and values." + advice);
+  }
+
+  static RawJson readYaml(String name, Console console) throws CommandException {
+    String text = TextFile.read(name, console);
+    String json = YamlToJson.convertSecrets(name, text);
+    // An encrypted .env file is one YAML scalar.
+    if (!json.strip().startsWith("{"))
+      TextFile.requireDecrypted(name, text);
+    return parse(name, json, "expected a YAML mapping, with lines such as 'key: value'.");
+  }
+
+  private static RawJson parse(String name, String content, String expected) throws CommandException {
+    byte[] text = Utf8.encode(TextFile.requireDecrypted(name, content));
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())
-        throw CommandException.usage(name + ": expected a JSON object of keys and values.");
-      Optional<String> conflict = json.conflictingName();
-      if (conflict.isPresent())
-        throw CommandException
-            .usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
-      for (String key : json.members().keySet()) {
+        throw CommandException.usage(name + ": " + expected);
+      requireNoConflict(name, json);
+      Map<String, RawJson> members = json.members();
+      for (String key : members.keySet()) {
         String invalid = Validation.keyName(key);
         if (invalid != null)
           throw CommandException.usage(name + ": " + invalid + ".");
       }
-      return json.bytes();
+      if (members.keySet().containsAll(VAULT_RESPONSE))
+        throw CommandException.usage(name + ": is a whole response of Vault; pipe in only the secret, with "
+            + "'vault kv get -format=json -field=data PATH'.");
+      return RawJson.of(json.bytes());
     } catch (BadMessageException e) {
-      throw CommandException
-          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": expected a JSON object of keys and values."
-              + (name.contains(".env") ? " For a .env file, use --env-file " + ShellWord.of(name) + "." : ""));
+      throw CommandException.usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": " + expected);
     } finally {
       Arrays.fill(text, (byte) 0);
+    }
+  }
+
+  private static void requireNoConflict(String name, RawJson json) throws CommandException {
+    Optional<String> conflict = json.isObject() ? json.conflictingName() : Optional.empty();
+    if (conflict.isPresent())
+      throw CommandException
+          .usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
+    if (!json.isObject() && !json.isArray())
+      return;
+    for (RawJson child : json.isObject() ? json.members().values() : json.elements()) {
+      requireNoConflict(name, child);
     }
   }
 }

@@ -10,11 +10,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 
-/** Secrets as environment variables. Values are UTF-8 without NUL. Not thread-safe. */
+/** Secrets as environment variables, whose values are UTF-8 without NUL, or as properties. Not thread-safe. */
 public final class SecretEnvironment implements AutoCloseable {
 
   /** The flag that turns keys into variable names. */
@@ -29,10 +30,16 @@ public final class SecretEnvironment implements AutoCloseable {
 
   private final SortedMap<String, Variable> byName = new TreeMap<>();
   private final List<SecretValues> secrets = new ArrayList<>();
+  private final ExportFormat format;
   private final boolean convertsNames;
   private final Console console;
 
   public SecretEnvironment(ParsedArguments parsed, Console console) {
+    this(ExportFormat.ENV, parsed, console);
+  }
+
+  public SecretEnvironment(ExportFormat format, ParsedArguments parsed, Console console) {
+    this.format = format;
     this.convertsNames = parsed.has(ENV_NAMES);
     this.console = console;
   }
@@ -56,12 +63,13 @@ public final class SecretEnvironment implements AutoCloseable {
     byte[] value = values.utf8(key);
     if (value == null)
       return;
+    boolean isVariable = format != ExportFormat.PROPERTIES;
     for (byte b : value) {
-      if (b == 0)
+      if (isVariable && b == 0)
         throw invalidValue(path, key, "contains a NUL character, which is not allowed in an environment variable");
     }
     String name = convertsNames ? VariableNames.convert(key) : key;
-    if (!VariableNames.isValid(name))
+    if (isVariable && !VariableNames.isValid(name))
       throw CommandException.usage("the key '" + key + "' of " + path
           + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to "
           + VariableNames.convert(key)
@@ -92,8 +100,24 @@ public final class SecretEnvironment implements AutoCloseable {
     return all;
   }
 
+  /** The whole file. Throws for a value that the format's readers would change. */
+  public byte[] export() throws CommandException {
+    return switch (format) {
+      case ENV -> forShells();
+      case DOTENV -> forDotenv();
+      case DOCKER_ENV -> forDocker();
+      case COMPOSE -> forCompose();
+      case PROPERTIES -> forProperties();
+    };
+  }
+
   /** For {@code set -a; . FILE}: single-quoted, so that the shell expands and runs nothing. */
-  public byte[] forShells() {
+  private byte[] forShells() {
+    byName.forEach((name, variable) -> {
+      if (VariableNames.controlsPrograms(name))
+        console.notice("warning: " + name + " from " + variable.path + " lets whoever can write that secret control "
+            + "the shell that reads this output, or its programs");
+    });
     return lines((out, b) -> {
       if (b == '\'') {
         out.writeBytes("'\\''".getBytes(StandardCharsets.US_ASCII));
@@ -104,7 +128,7 @@ public final class SecretEnvironment implements AutoCloseable {
   }
 
   /** For Node's dotenv and python-dotenv; throws for a value that one of them would read differently. */
-  public byte[] forDotenv() throws CommandException {
+  private byte[] forDotenv() throws CommandException {
     StringBuilder text = new StringBuilder();
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();
@@ -119,7 +143,7 @@ public final class SecretEnvironment implements AutoCloseable {
   }
 
   /** For {@code docker run --env-file}, which reads each line literally. */
-  public byte[] forDocker() throws CommandException {
+  private byte[] forDocker() throws CommandException {
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();
       byte[] value = variable.value;
@@ -136,6 +160,22 @@ public final class SecretEnvironment implements AutoCloseable {
             "exceeds the line limit of " + MAX_DOCKER_LINE_BYTES + " bytes for Docker env files; -f env has no limit");
     }
     return lines(ByteArrayOutputStream::write, "");
+  }
+
+  /** For Compose's {@code env_file}. Only its double quotes have an escape for every character. */
+  private byte[] forCompose() {
+    return lines((out, b) -> {
+      int escape = "\"\\$\n\r".indexOf(b);
+      if (escape >= 0)
+        out.write('\\');
+      out.write(escape >= 0 ? "\"\\$nr".charAt(escape) : b);
+    }, "\"");
+  }
+
+  private byte[] forProperties() {
+    Properties properties = new Properties();
+    byName.forEach((name, variable) -> properties.setProperty(name, new String(variable.value, StandardCharsets.UTF_8)));
+    return PropertiesFile.write(properties);
   }
 
   private byte[] lines(ObjIntConsumer<ByteArrayOutputStream> writer, String quote) {

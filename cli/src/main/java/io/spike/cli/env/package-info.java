@@ -1,4 +1,4 @@
-/** Secrets as environment variables and {@code KEY=value} files. */
+/** Secrets as environment variables and files of keys and values. */
 @NullMarked
 package io.spike.cli.env;
 

@@ -5,6 +5,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.command.VersionArgument;
+import io.spike.cli.env.ExportFormat;
 import io.spike.cli.env.SecretEnvironment;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
@@ -17,6 +18,8 @@ import io.spike.client.CallOptions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code spike secret get}: one secret, one value of it, or several secrets at once. */
@@ -29,9 +32,6 @@ public final class SecretGet extends ClusterVerb {
   private static final String PATHS = "--paths";
   private static final String TYPED = "--typed";
   private static final String FORMAT = "--format";
-  private static final String ENV = "env";
-  private static final String DOTENV = "dotenv";
-  private static final String DOCKER_ENV = "docker-env";
 
   public SecretGet() {
     super(/* write= */ false);
@@ -45,11 +45,12 @@ public final class SecretGet extends ClusterVerb {
             "\nExamples:" + "\n  spike secret get app/db" + "\n  spike secret get app/db password --raw"
                 + "\n  spike secret get --paths app/db app/api -f env"))
         .with(Flag.value("FORMAT",
-            "output format: human (h, plain, p), json (j), yaml (y), env (shells), dotenv (Node, Python) "
-                + "or docker-env (default: human)",
+            "output format: human (h, plain, p), json (j), yaml (y), env (shells), dotenv (Node, Python), "
+                + "docker-env (docker run), compose (env_file) or properties (default: human)",
             "-f",
             FORMAT)
-            .withChoices("human", "json", "yaml", ENV, DOTENV, DOCKER_ENV));
+            .withChoices(Stream.concat(Stream.of("human", "json", "yaml"), Stream.of(ExportFormat.labels()))
+.toArray(String[]::new)));
     return ReadArguments.addTo(SecretEnvironment.addTo(command))
         .with(Flag.value("KEY", "print only this key's value; same as the [key] argument", "-k", KEY))
         .with(Flag.toggle("treat all arguments as paths, to read several secrets", PATHS))
@@ -80,11 +81,12 @@ public final class SecretGet extends ClusterVerb {
       return new TypedGet(paths, multiplePaths, version, key, TypedGet.format(formatName), parsed.value(OUT, ""),
           console);
     }
-    if (formatName.equals(ENV) || formatName.equals(DOTENV) || formatName.equals(DOCKER_ENV)) {
+    Optional<ExportFormat> export = ExportFormat.named(formatName);
+    if (export.isPresent()) {
       if (parsed.has(RAW) || parsed.has(BASE64))
         throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " cannot be used with another output format.");
       return client -> {
-        try (SecretEnvironment variables = new SecretEnvironment(parsed, console)) {
+        try (SecretEnvironment variables = new SecretEnvironment(export.get(), parsed, console)) {
           for (String path : paths) {
             SecretValues values = SecretsByPath.get(client, path, version, multiplePaths);
             if (key == null) {
@@ -94,18 +96,14 @@ public final class SecretGet extends ClusterVerb {
               SecretsByPath.requireValue(values, key);
             }
           }
-          write(switch (formatName) {
-            case ENV -> variables.forShells();
-            case DOTENV -> variables.forDotenv();
-            default -> variables.forDocker();
-          }, parsed, console);
+          write(variables.export(), parsed, console);
           return ExitCode.OK;
         }
       };
     }
     if (parsed.has(SecretEnvironment.ENV_NAMES))
-      throw CommandException.usage(SecretEnvironment.ENV_NAMES + " requires -f env, dotenv or docker-env.");
-    Format format = Format.named(formatName, ENV, DOTENV, DOCKER_ENV);
+      throw CommandException.usage(SecretEnvironment.ENV_NAMES + " requires -f env, dotenv, docker-env, compose or properties.");
+    Format format = Format.named(formatName, ExportFormat.labels());
     ValuePrinter printer = new ValuePrinter(format, console.out());
     if (multiplePaths) {
       if (hasRawOutputFlag(parsed))

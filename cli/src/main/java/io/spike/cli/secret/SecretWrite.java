@@ -10,6 +10,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.UndoAdvice;
+import io.spike.cli.env.FileFormat;
 import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -32,6 +33,8 @@ public final class SecretWrite extends ClusterVerb {
   private static final String RAW = "--raw";
   private static final String ENV_FILE = "--env-file";
   private static final String JSON = "--json";
+  private static final String FILE = FileFormat.FILE_FLAG;
+  private static final String FILE_FORMAT = FileFormat.FORMAT_FLAG;
   private static final String REMOVE = "--remove";
 
   private final boolean isPatch;
@@ -64,9 +67,14 @@ public final class SecretWrite extends ClusterVerb {
                 + "\n  spike secret put app/db user=app password=-"
                 + "\n  spike secret put app/tls tls.crt=@tls.crt tls.key=@tls.key"
                 + "\n  spike secret put app/db user=app --generate password=40"
-                + "\n  spike secret put app/config --json config.json"
+                + "\n  spike secret put app/config --file application.properties"
+                + "\n  kubectl get secret db -o yaml | spike secret put app/db --file - --file-format yaml"
                 + "\n  spike secret put app/key key=- --type workload --spiffe-id spiffe://example.org/shop"));
     return SecretArguments.addCas(GeneratedValues.addTo(Confirmation.addTo(command))
+        .with(Flag.value("FILE",
+            "read a .env, .properties, JSON or YAML file, or a Kubernetes Secret; - is standard input", FILE))
+        .with(Flag.value("FORMAT", "the format of " + FILE + ": env, properties, json or yaml (default: by its name)",
+            FILE_FORMAT).withChoices("env", "properties", "json", "yaml"))
         .with(Flag.value("FILE", isPatch
             ? "apply a JSON merge patch (RFC 7386), keeping its types; - is standard input"
             : "write a JSON object, keeping its nesting and types; - is standard input", JSON))
@@ -78,27 +86,27 @@ public final class SecretWrite extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    boolean valuesInFlags = parsed.has(ENV_FILE) || parsed.has(JSON) || parsed.has(GeneratedValues.GENERATE);
+    if (parsed.has(FILE_FORMAT) && !parsed.has(FILE))
+      throw CommandException.usage(FILE_FORMAT + " requires " + FILE + ".");
+    boolean isDocument = parsed.has(FILE) || parsed.has(JSON);
+    boolean valuesInFlags = isDocument || parsed.has(ENV_FILE) || parsed.has(GeneratedValues.GENERATE);
     List<String> arguments = parsed.arguments(isPatch || valuesInFlags ? 1 : 2, Integer.MAX_VALUE);
     String path = SecretArguments.path(arguments.getFirst());
     List<String> removed = parsed.values(REMOVE);
     OptionalLong cas = SecretArguments.cas(parsed);
     Map<String, byte[]> generated = GeneratedValues.of(parsed);
     Optional<AttributeFlags> flags = AttributeFlags.of(parsed);
-    if (parsed.has(JSON)) {
-      parsed.rejectTogether(JSON, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
-      if (arguments.size() > 1)
-        throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
-      byte[] json = JsonFile.readObject(parsed.value(JSON, ""), console);
+    if (isDocument) {
+      byte[] json = readDocument(parsed, arguments.size() > 1, console);
       ManagedKeyGuard guard = guard(parsed, console, path, ValuesJson.names(json)::contains);
       return confirmFirst(parsed, console, path, flags.isPresent()
           ? writeWithAttributes(guard, json, flags.get(), cas, console)
-          : writeJson(guard, new WriteJsonRequest(path, json, isPatch, cas), console));
+          : writeJson(guard, new WriteJsonRequest(path, json, isPatch, cas), parsed, console));
     }
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
         .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()), generated);
     if (isPatch && values.isEmpty() && removed.isEmpty())
-      throw CommandException.usage("nothing to change; specify key=value, " + ENV_FILE + " or " + REMOVE + " KEY.");
+      throw CommandException.usage("nothing to change; specify key=value, " + FILE + " or " + REMOVE + " KEY.");
     for (String key : removed) {
       if (values.utf8(key) != null)
         throw CommandException.usage("the key '" + key + "' cannot be both set and removed.");
@@ -126,6 +134,19 @@ public final class SecretWrite extends ClusterVerb {
     });
   }
 
+  private static byte[] readDocument(ParsedArguments parsed, boolean hasPairs, Console console)
+      throws CommandException {
+    String flag = parsed.has(FILE) ? FILE : JSON;
+    parsed.rejectTogether(FILE, JSON);
+    parsed.rejectTogether(flag, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
+    if (hasPairs)
+      throw CommandException.usage(flag + " cannot be used with key=value arguments.");
+    String name = parsed.value(flag, "");
+    return parsed.has(FILE)
+        ? FileFormat.of(parsed.value(FILE_FORMAT, ""), name).read(name, console)
+        : JsonFile.readObject(name, console);
+  }
+
   /** A put also changes the keys that it omits. */
   private ManagedKeyGuard guard(ParsedArguments parsed, Console console, String path, Predicate<String> isNamed) {
     return new ManagedKeyGuard(parsed, console, path, (_, key) -> !isPatch || isNamed.test(key));
@@ -138,12 +159,15 @@ public final class SecretWrite extends ClusterVerb {
     };
   }
 
-  private static Call writeJson(ManagedKeyGuard guard, WriteJsonRequest request, Console console) {
+  private static Call writeJson(ManagedKeyGuard guard, WriteJsonRequest request, ParsedArguments parsed,
+      Console console) {
     return client -> {
       try (request) {
         WriteSecretAnswer response = guard.write(client, each -> each.writeJson(request));
         console.out().println("OK");
         printWarnings(response, console);
+        if (parsed.has(FILE) && response.version() > 1)
+          UndoAdvice.printForLastWrite(client, guard.path(), parsed, console);
       }
       return ExitCode.OK;
     };

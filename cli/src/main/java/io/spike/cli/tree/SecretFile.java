@@ -24,6 +24,9 @@ final class SecretFile {
     TextFile.requireDecrypted(name, JSON_START.matcher(text).lookingAt() ? text : content);
     JsonWalker json = new JsonWalker(name, text, isYaml);
     Map<String, String> fields = json.peekTopLevelFields();
+    if (fields.containsKey("apiVersion") && fields.containsKey("kind"))
+      throw CommandException.usage("Nothing was changed: " + name + " is a Kubernetes manifest; store a Secret's keys "
+          + "with 'spike secret put PATH --file FILE'.");
     boolean isFolder = !fields.containsKey("tenants")
         && (fields.containsKey(SecretTree.FOLDER) || fields.containsKey(SecretTree.SECRETS));
     return isFolder

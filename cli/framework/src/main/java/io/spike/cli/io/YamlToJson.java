@@ -46,6 +46,10 @@ public final class YamlToJson {
   /** Line breaks in YAML 1.1, which sops writes, but text in YAML 1.2. */
   private static final Pattern AMBIGUOUS_BREAK = Pattern.compile("[\\x85\\u2028\\u2029]");
   private static final String QUOTE_ADVICE = "quote text that starts with ";
+  /** Text from a web page or a chat has them in place of spaces, but YAML takes them for part of a word. */
+  private static final Pattern NO_BREAK_SPACE_AROUND_KEY = Pattern
+      .compile("^ *+(?:- )?(?:\\xa0|[^\\s:\\xa0]++(?::\\xa0|\\xa0++(?::|$)))");
+  private static final String NO_BREAK_SPACE_ADVICE = "replace the no-break space (U+00A0) next to the key with a space";
   private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9][0-9]*+)(?:\\.[0-9]++)?(?:[eE][-+]?[0-9]++)?");
 
   private final String file;
@@ -106,7 +110,7 @@ public final class YamlToJson {
     if (root instanceof ScalarEvent scalar && isMissing(scalar))
       return;
     if (holdsSecrets && !json.isEmpty())
-      throw error("a second YAML document starts here; apply each document as a file of its own");
+      throw error("a second YAML document starts here; use a file for each document");
     advanceLine();
     writeNode(root, 0);
   }
@@ -170,6 +174,7 @@ public final class YamlToJson {
     for (Event event = next(); !(event instanceof CollectionEndEvent); event = next()) {
       if (!(event instanceof ScalarEvent key) || isMissing(key))
         throw error("a key must be text; " + QUOTE_ADVICE + "'{', '[', '*', '?' or ':'");
+      requireOrdinarySpaces(key);
       advanceLine();
       if (isMergeKey(key)) {
         if (!merged.isEmpty())
@@ -231,6 +236,9 @@ public final class YamlToJson {
     // YAML reads it as null, but it is usually a password that was taken for a comment or an anchor.
     if (holdsSecrets && isMissing(scalar))
       throw error("a value is missing; write \"\", {} or null, and " + QUOTE_ADVICE + "'#' or '&'");
+    // On a line of its own, it may be meant as a key and its value.
+    if (line > jsonLine || json.isEmpty())
+      requireOrdinarySpaces(scalar);
     String value = isMissing(scalar) ? "null" : scalar.getValue();
     String type = scalar.isPlain() || scalar.getTag().isPresent() ? typeOf(value) : "str";
     String tag = scalar.getTag().orElse(STANDARD_TAG + type);
@@ -245,6 +253,11 @@ public final class YamlToJson {
     } else {
       throw unsupportedTagError();
     }
+  }
+
+  private void requireOrdinarySpaces(ScalarEvent scalar) throws CommandException {
+    if (scalar.isPlain() && NO_BREAK_SPACE_AROUND_KEY.matcher(scalar.getValue()).find())
+      throw error(NO_BREAK_SPACE_ADVICE);
   }
 
   /**
@@ -289,7 +302,15 @@ public final class YamlToJson {
 
   /** An unclosed quote or bracket is noticed far below the mistake, so the start of the construct is named too. */
   private CommandException syntaxError(MarkedYamlEngineException e) {
+    int lastValidLine = line;
     line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(line);
+    List<String> lines = text.lines().limit(line).toList();
+    for (int suspect = lastValidLine; suspect <= lines.size(); suspect++) {
+      if (NO_BREAK_SPACE_AROUND_KEY.matcher(lines.get(suspect - 1)).find()) {
+        line = suspect;
+        return error(NO_BREAK_SPACE_ADVICE);
+      }
+    }
     int column = e.getProblemMark().map(Mark::getColumn).orElse(0) + 1;
     String start = e.getContextMark().map(mark -> mark.getLine() + 1).filter(first -> first != line)
         .map(first -> ", in what starts on line " + first).orElse("");
@@ -298,8 +319,13 @@ public final class YamlToJson {
   }
 
   private static String adviceFor(String invalidLine) {
+    if (invalidLine.strip().startsWith("```"))
+      return "remove the Markdown code fence (```)";
     if (invalidLine.contains("\t"))
       return "use spaces instead of tabs";
+    // The library lacks these two escapes, which PyYAML writes.
+    if (invalidLine.contains("\\L") || invalidLine.contains("\\P"))
+      return "put text with a backslash in single quotes, and write the escapes \\L and \\P as \\u2028 and \\u2029";
     return invalidLine.contains("\\")
         ? "check the indentation, and put text with a backslash in single quotes"
         : "check the indentation, and quote text with special characters";
