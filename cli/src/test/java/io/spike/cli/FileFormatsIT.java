@@ -41,8 +41,10 @@ class FileFormatsIT {
   private static final List<String> ORDINARY = List.of("", "x7$DB!", "it's", "say \"hi\"", "it's \"both\"", " a # b ",
       "-----BEGIN KEY-----\nMII+/=\n-----END KEY-----\n", "a\r\nb", "C:\\new\\dir\\", "a\\\\b", "`id` $(id)",
       "{\"k\": \"a\\nb\"}", "Grüße 🔑", "$2y$10$abc", "pa$$word", "no", "null", "0123", "1e3", "True");
-  private static final List<String> PIECES = List.of("'", "\"", "`", "\\", "\\", "n", "t", "a", "x", "u", "0", "101", "$",
-      "${", "}", ":-", "(", "#", " ", "\t", "\n", "\r", "=", "K=", ";", ":", "!", "%", "+", "&", "*", "~", "/", "@", "- ",
+  private static final List<String> PIECES = List.of("'", "\"", "`", "\\", "\\", "n", "t", "a", "x", "u", "0", "101",
+      "$",
+      "${", "}", ":-", "(", "#", " ", "\t", "\n", "\r", "=", "K=", ";", ":", "!", "%", "+", "&", "*", "~", "/", "@",
+      "- ",
       "{{", "ä", "🔑", "\u0085", "\u00a0", "\u2028", "\ufeff", "\uffff", "\u001c", "\u007f", "\f");
   private static final String PRINT_VARIABLES = "import json, os; "
       + "print(json.dumps({k: v for k, v in os.environ.items() if k[0] == 'K' and k[1:].isdigit()}))";
@@ -163,7 +165,8 @@ class FileFormatsIT {
       Files.writeString(directory.resolve("file"), shell.run("secret get a -f " + format).out());
       assertValues(run(reader));
 
-      List<String> lines = values.keySet().stream().map(key -> "\"" + key + "\": {{" + key + "|" + format + "}}").toList();
+      List<String> lines = values.keySet().stream().map(key -> "\"" + key + "\": {{" + key + "|" + format + "}}")
+          .toList();
       String template = format.equals("json") ? "{" + String.join(",\n", lines) + "\n}" : String.join("\n", lines);
       Files.writeString(directory.resolve("file"),
           Template.parse(template).render(key -> Objects.requireNonNull(values.get(key))));
@@ -176,8 +179,8 @@ class FileFormatsIT {
   @Tag("clients")
   void putReadsYamlAndManifestsThatPythonWrites() throws Exception {
     Prerequisites.requireCommand("PyYAML", "python3", "-c", "import yaml");
-    // PyYAML writes it as an escape that is rejected.
-    values.values().removeIf(value -> value.contains("\u2028"));
+    // Both are rejected: PyYAML writes the first as an unsupported escape, and the second as a number of YAML 1.2.
+    values.values().removeIf(value -> value.contains("\u2028") || value.equals("1e3"));
     store();
     Files.writeString(directory.resolve("values"), shell.run("secret get a -f json").out());
     String secret = "{'apiVersion': 'v1', 'kind': 'Secret', 'metadata': {}, %s}";
@@ -207,7 +210,8 @@ class FileFormatsIT {
   }
 
   private Map<String, String> readWithCompose(String envFile) throws Exception {
-    Files.writeString(directory.resolve("compose.yaml"), "{name: p, services: {s: {image: i, env_file: " + envFile + "}}}");
+    Files.writeString(directory.resolve("compose.yaml"),
+        "{name: p, services: {s: {image: i, env_file: " + envFile + "}}}");
     Map<String, String> field = run("docker-compose", "config", "--format", "json");
     for (String name : List.of("services", "s", "environment")) {
       field = texts(RawJson.parse(Objects.requireNonNull(field.get(name)).getBytes(UTF_8)));

@@ -28,6 +28,7 @@ class InputFilesTest {
       .env.local   | k='a b' # c                          | {'k':'a b'}              |
       a.properties | k=YQ\\=\\=^j : a \\^  b=${C:d}       | {'j':'a b=${C:d}','k':'YQ=='} |
       a.properties | k=1^k=2                              | {'k':'2'}                | overrides the value of 'k'
+      a.properties | k='a'                                | {'k':''a''}              | are part of it
       a.json       | {"k": {"n": 1.10}}                   | {'k':{'n':1.10}}         |
       a.YML        | k: 'it''s'^n: ~^d: {p: 0123}         | {'k':'it's','n':null,'d':{'p':'0123'}} |
       a.yaml       | apiVersion: v1^kind: Config          | {'apiVersion':'v1','kind':'Config'} |
@@ -54,6 +55,7 @@ class InputFilesTest {
       --file a.properties     | j=1^k=canary\\user                  | four hexadecimal digits, after the key 'j'
       --file a.properties     | k=canary\\ud800                     | half of a character
       --file a.json           | k: canary                           | expected a JSON object
+      --file a.json           | {"k": "canary",}                    | Check its quotes and commas
       --file a.yaml           | k=canary                            | expected a YAML mapping
       --file a.yaml           | k: "canary\\L"                      | the escapes \\L and \\P
       --file a.yaml           | # canary                            | expected a YAML mapping

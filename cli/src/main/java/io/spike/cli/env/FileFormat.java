@@ -31,7 +31,8 @@ public enum FileFormat {
     String choices = "env, properties, json or yaml.";
     if (format.isEmpty())
       return ofFileName(file).orElseThrow(
-          () -> CommandException.usage(file + ": the name does not show the format; add " + FORMAT_FLAG + " " + choices));
+          () -> CommandException
+              .usage(file + ": the name does not show the format; add " + FORMAT_FLAG + " " + choices));
     return Arrays.stream(values()).filter(each -> each.label().equals(format)).findFirst()
         .orElseThrow(() -> CommandException.usage(FORMAT_FLAG + " must be " + choices));
   }

@@ -54,12 +54,13 @@ public final class JsonFile {
   }
 
   static RawJson readJson(String name, Console console) throws CommandException {
+    String text = TextFile.read(name, console);
     String advice = FileFormat.ofFileName(name).filter(format -> format != FileFormat.JSON)
         .map(format -> format == FileFormat.ENV
             ? " For a .env file, use --env-file " + ShellWord.of(name) + "."
             : " For this file, " + format.advice() + ".")
-        .orElse("");
-    return parse(name, TextFile.read(name, console), "expected a JSON object of keys and values." + advice);
+        .orElse(text.contains("{") ? " Check its quotes and commas, and remove comments and code fences." : "");
+    return parse(name, text, "expected a JSON object of keys and values." + advice);
   }
 
   static RawJson readYaml(String name, Console console) throws CommandException {

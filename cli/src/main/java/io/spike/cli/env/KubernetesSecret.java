@@ -27,7 +27,8 @@ final class KubernetesSecret {
     Map<String, RawJson> fields = document.members();
     if (!fields.getOrDefault("kind", RawJson.NULL).isString())
       return false;
-    return fields.containsKey("apiVersion") && (field(fields, "metadata").isObject() || field(fields, "items").isArray())
+    return fields.containsKey("apiVersion")
+        && (field(fields, "metadata").isObject() || field(fields, "items").isArray())
         || isSecret(fields) && (field(fields, DATA).isObject() || field(fields, STRING_DATA).isObject());
   }
 

@@ -30,6 +30,7 @@ final class PropertiesFile {
       .compile("export \\w+=.*|(```|<\\?xml|\\{).*|(---|\\[.*]) |- .*", Pattern.DOTALL);
   /** Spring starts the settings of another profile here. */
   private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^[#!]---$");
+  private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
 
   private PropertiesFile() {}
 
@@ -52,6 +53,8 @@ final class PropertiesFile {
       String invalid = Validation.keyName(key);
       if (invalid != null)
         throw CommandException.usage(name + ": " + invalid + ".");
+      if (QUOTED.matcher(entry.getValue()).matches())
+        console.notice(name + ": the quotes around the value of '" + key + "' are part of it, as in Java");
       byte[] earlier = values.put(key, Utf8.encode(entry.getValue()));
       if (earlier != null && !Arrays.equals(earlier, values.get(key)))
         console.notice(name + ": a later line overrides the value of '" + key + "'");

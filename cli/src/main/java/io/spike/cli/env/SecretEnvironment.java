@@ -174,7 +174,8 @@ public final class SecretEnvironment implements AutoCloseable {
 
   private byte[] forProperties() {
     Properties properties = new Properties();
-    byName.forEach((name, variable) -> properties.setProperty(name, new String(variable.value, StandardCharsets.UTF_8)));
+    byName
+        .forEach((name, variable) -> properties.setProperty(name, new String(variable.value, StandardCharsets.UTF_8)));
     return PropertiesFile.write(properties);
   }
 

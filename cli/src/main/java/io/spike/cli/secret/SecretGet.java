@@ -50,7 +50,7 @@ public final class SecretGet extends ClusterVerb {
             "-f",
             FORMAT)
             .withChoices(Stream.concat(Stream.of("human", "json", "yaml"), Stream.of(ExportFormat.labels()))
-.toArray(String[]::new)));
+                .toArray(String[]::new)));
     return ReadArguments.addTo(SecretEnvironment.addTo(command))
         .with(Flag.value("KEY", "print only this key's value; same as the [key] argument", "-k", KEY))
         .with(Flag.toggle("treat all arguments as paths, to read several secrets", PATHS))
@@ -102,7 +102,8 @@ public final class SecretGet extends ClusterVerb {
       };
     }
     if (parsed.has(SecretEnvironment.ENV_NAMES))
-      throw CommandException.usage(SecretEnvironment.ENV_NAMES + " requires -f env, dotenv, docker-env, compose or properties.");
+      throw CommandException
+          .usage(SecretEnvironment.ENV_NAMES + " requires -f env, dotenv, docker-env, compose or properties.");
     Format format = Format.named(formatName, ExportFormat.labels());
     ValuePrinter printer = new ValuePrinter(format, console.out());
     if (multiplePaths) {
