@@ -51,7 +51,7 @@ class CompletionTest {
       secret ''             | put patch get list search diff rollback copy move delete undelete destroy rotate rotation metadata
       secret un             | undelete
       secret metadata ''    | get put
-      secret get -f ''      | human json yaml env dotenv docker-env
+      secret get -f ''      | human json yaml env dotenv docker-env compose properties
       secret get -f j       | json
       secret get a --f      | --format
       secret delete a -     | -r --recursive --dry-run --yes -v --versions --all --cas --addr --context --timeout --request-id -h --help
