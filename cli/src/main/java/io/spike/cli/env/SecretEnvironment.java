@@ -23,9 +23,6 @@ public final class SecretEnvironment implements AutoCloseable {
   /** Docker's line buffer size for env files, in bytes. */
   private static final int MAX_DOCKER_LINE_BYTES = 64 * 1024;
 
-  /** Linux's limit, including the name, '=' and NUL. */
-  private static final int MAX_VARIABLE_BYTES = 128 * 1024;
-
   private record Variable(String path, String key, byte[] value) {}
 
   private final SortedMap<String, Variable> byName = new TreeMap<>();
@@ -33,10 +30,6 @@ public final class SecretEnvironment implements AutoCloseable {
   private final ExportFormat format;
   private final boolean convertsNames;
   private final Console console;
-
-  public SecretEnvironment(ParsedArguments parsed, Console console) {
-    this(ExportFormat.ENV, parsed, console);
-  }
 
   public SecretEnvironment(ExportFormat format, ParsedArguments parsed, Console console) {
     this.format = format;
@@ -85,19 +78,6 @@ public final class SecretEnvironment implements AutoCloseable {
 
   private static CommandException invalidValue(String path, String key, String reason) {
     return CommandException.usage("the value of '" + key + "' in " + path + " " + reason + ".");
-  }
-
-  /** The variables for a program; this object still owns the values. Throws if the OS would reject one. */
-  public SortedMap<String, byte[]> forPrograms() throws CommandException {
-    SortedMap<String, byte[]> all = new TreeMap<>();
-    for (var entry : byName.entrySet()) {
-      Variable variable = entry.getValue();
-      if (entry.getKey().length() + variable.value.length + 2 > MAX_VARIABLE_BYTES)
-        throw invalidValue(variable.path, variable.key, "exceeds the limit of " + MAX_VARIABLE_BYTES
-            + " bytes for an environment variable; write it to a file with 'spike secret get -o FILE'");
-      all.put(entry.getKey(), variable.value);
-    }
-    return all;
   }
 
   /** The whole file. Throws for a value that the format's readers would change. */
