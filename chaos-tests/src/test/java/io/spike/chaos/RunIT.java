@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,6 +161,8 @@ class RunIT {
 
       admin("secret put APP/api token=new LD_PRELOAD=evil.so");
       app.awaitOutput("keeping the last values: .* would set LD_PRELOAD");
+      admin("secret put APP/api" + IntStream.range(0, 8).mapToObj(n -> " k" + n + "=" + "x".repeat(100_000)).collect(Collectors.joining()));
+      app.awaitOutput("keeping the last values: the variables exceed the limit");
       admin("secret delete APP/api");
       app.awaitOutput("LD_PRELOAD.*has first \\.");
       assertThat(app.output().lines().filter(line -> line.contains(" has "))).hasSize(3);
@@ -183,6 +187,15 @@ class RunIT {
       admin("access grant approle:APP APP/ --as reader");
       app.awaitOutput("current again.*reloaded second");
       assertThat(app.output()).containsOnlyOnce("started").containsOnlyOnce("reloaded");
+    }
+  }
+
+  @Test
+  void programWithoutHandlerIsStartedAgain() throws Exception {
+    try (Script app = start(RUN + "--watch --signal USR1 --file ./pw=APP/db:password -- sh -c 'cat pw; " + IDLE + "'")) {
+      app.awaitOutput("first");
+      admin("secret put APP/db password=second");
+      app.awaitOutput("did not handle SIGUSR1.*second");
     }
   }
 
@@ -257,6 +270,13 @@ class RunIT {
     }
     link.refuse();
     assertThat(run(2, IMPATIENT + command)).contains("does not exist").doesNotContain("second");
+  }
+
+  @Test
+  void deletedSecretDeletesOfflineCopy() throws Exception {
+    run(0, OFFLINE + "APP/db -- true");
+    admin("secret delete APP/db");
+    assertThat(run(4, OFFLINE + "APP/db -- true")).contains("deleted the offline copy");
   }
 
   @Test

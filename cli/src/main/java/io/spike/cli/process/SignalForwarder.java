@@ -52,6 +52,11 @@ public final class SignalForwarder implements AutoCloseable {
     }
   }
 
+  /** The exit status of a process that this signal has ended. */
+  public static int exitStatusOf(String name) {
+    return 128 + new Signal(name).getNumber();
+  }
+
   private void handle(String name, Runnable handler) {
     Signal signal = new Signal(name);
     previousHandlers.put(signal, Signal.handle(signal, _ -> handler.run()));

@@ -19,6 +19,8 @@ final class Follower {
   private static final Duration HEALTHY_WAIT = Duration.ofSeconds(30);
   /** A watch fails once whenever its node stops. */
   private static final int WATCH_FAILURES_BEFORE_NOTICE = 3;
+  /** Gives a delay of 0.8 seconds. */
+  private static final int MAX_IDLE_ROUNDS_WHILE_WATCHING = 5;
   private static final int NO_PROBLEM = ExitCode.OK;
 
   private final Loader loader;
@@ -47,10 +49,11 @@ final class Follower {
     if (!canWatch)
       reportedProblem = ExitCode.UNAVAILABLE;
     while (true) {
+      long start = System.nanoTime();
       if (canWatch)
         awaitChange(last);
       if (idleRounds++ > 0)
-        Thread.sleep(BACKOFF.delay(idleRounds - 2));
+        Thread.sleep(BACKOFF.delay(idleRounds - 2).minusNanos(System.nanoTime() - start));
       canWatch = false;
       try {
         Snapshot next = loader.read();
@@ -85,6 +88,9 @@ final class Follower {
     if (System.nanoTime() - start >= HEALTHY_WAIT.toNanos()) {
       idleRounds = 0;
       watchFailures = 0;
+    } else if (watchFailures == 0) {
+      // Writes to keys that are not selected must not delay a real change for long.
+      idleRounds = Math.min(idleRounds, MAX_IDLE_ROUNDS_WHILE_WATCHING);
     }
   }
 
@@ -106,8 +112,10 @@ final class Follower {
   }
 
   private void reportRecovery() {
-    if (reportedProblem != NO_PROBLEM)
-      console.notice("the secrets are current again");
+    if (reportedProblem == NO_PROBLEM)
+      return;
+    console.notice("the secrets are current again");
     reportedProblem = NO_PROBLEM;
+    idleRounds = 0;
   }
 }

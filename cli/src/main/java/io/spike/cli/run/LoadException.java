@@ -33,11 +33,14 @@ final class LoadException extends Exception {
   }
 
   static Kind kindOf(SpikeException failure) {
+    if (failure.errorCause() == ErrorCause.SEALED_BY_OPERATOR)
+      return Kind.DENIAL;
+    // A proxy that refuses this caller may have working nodes behind it. One without any responds with 404 or 5xx.
+    if (!failure.isNodeAnswer())
+      return failure.status() >= 400 && failure.status() < 500 && failure.status() != 404 ? Kind.OTHER : Kind.OUTAGE;
     return switch (failure.kind()) {
-      case DENIED, NOT_FOUND, GONE, CLOSED, INVALID -> Kind.DENIAL;
-      case QUOTA, CONFLICT -> Kind.OTHER;
-      case NOT_READY -> failure.errorCause() == ErrorCause.SEALED_BY_OPERATOR ? Kind.DENIAL : Kind.OUTAGE;
-      case UNAVAILABLE -> failure.isCertificateRejected() ? Kind.OTHER : Kind.OUTAGE;
+      case DENIED, NOT_FOUND, GONE, CLOSED -> Kind.DENIAL;
+      case INVALID, QUOTA, CONFLICT, NOT_READY, UNAVAILABLE -> Kind.OTHER;
     };
   }
 

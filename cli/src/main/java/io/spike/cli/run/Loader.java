@@ -7,6 +7,7 @@ import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.login.Login;
+import io.spike.client.AppRoleLogin;
 import io.spike.client.Credentials;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -103,7 +104,9 @@ final class Loader implements AutoCloseable {
       }
       return current;
     } catch (SpikeException e) {
-      throw new LoadException(e, Login.errorOf(e));
+      // A wrong secret ID and a deleted role are invalid requests.
+      boolean isRejected = e.kind() == SpikeException.Kind.INVALID && e.isNodeAnswer();
+      throw new LoadException(isRejected ? LoadException.Kind.DENIAL : LoadException.kindOf(e), Login.errorOf(e));
     } catch (CommandException e) {
       throw new LoadException(e.exitCode() == ExitCode.DENIED ? LoadException.Kind.DENIAL : LoadException.Kind.OTHER, e);
     }
@@ -125,13 +128,17 @@ final class Loader implements AutoCloseable {
     try {
       copy.save(snapshot, client());
       return List.of();
-    } catch (SpikeException | IOException | GeneralSecurityException e) {
-      if (e instanceof SpikeException refusal && refusal.kind() == SpikeException.Kind.CONFLICT)
-        throw CallErrors.of(refusal, false);
-      if (e instanceof SpikeException refusal && LoadException.kindOf(refusal) == LoadException.Kind.DENIAL)
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.CONFLICT)
+        throw CallErrors.of(e, false);
+      if (LoadException.kindOf(e) == LoadException.Kind.DENIAL)
         copy.delete();
       else
         copy.deleteUnlessEqual(snapshot);
+      return List.of("the offline copy was not saved: " + e.getMessage());
+    } catch (IOException | GeneralSecurityException e) {
+      // The cluster may just have shortened its lifetime.
+      copy.delete();
       return List.of("the offline copy was not saved: " + e.getMessage());
     }
   }
@@ -157,7 +164,11 @@ final class Loader implements AutoCloseable {
   public void close() {
     SpikeClient current = client;
     client = null;
-    if (current != null)
-      current.close();
+    if (current == null)
+      return;
+    current.close();
+    // It would go on renewing its token.
+    if (current.credentials() instanceof Credentials.Token login && login.source() instanceof AppRoleLogin appRole)
+      appRole.close();
   }
 }

@@ -2,6 +2,7 @@ package io.spike.cli.run;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.CommandException;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ProgramEnvironment {
 
   static final String KEEP_TOKEN = "--keep-token";
+  /** Systems allow 1 or 2 MiB, including the arguments and the inherited variables. */
+  private static final int MAX_BYTES = 768 * 1024;
 
   private final Map<String, String> own;
   private final Map<String, String> inherited;
@@ -54,17 +57,21 @@ final class ProgramEnvironment {
     return unset;
   }
 
-  ProcessBuilder childProcess(List<String> command, Map<String, String> delivered) throws CommandException {
+  ProcessBuilder childProcess(List<String> command, Map<String, String> delivered) {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().keySet().removeAll(toUnset());
-    Map<String, String> set = toSet(delivered);
-    requireEncodable(set);
-    builder.environment().putAll(set);
+    builder.environment().putAll(toSet(delivered));
     return builder;
   }
 
-  /** The JDK passes variables to a child process in the locale's encoding. */
-  static void requireEncodable(Map<String, String> variables) throws CommandException {
+  /** Finds beforehand what would otherwise fail when the old program has been stopped. */
+  static void requireFitForChildProcess(Map<String, String> variables) throws CommandException {
+    long bytes = variables.entrySet().stream()
+        .mapToLong(each -> Utf8.encode(each.getKey() + "=" + each.getValue()).length + 1 + Long.BYTES).sum();
+    if (bytes > MAX_BYTES)
+      throw CommandException.usage("the variables exceed the limit of " + MAX_BYTES + " bytes in total; deliver large values with "
+          + SelectionFlags.FILE + ".");
+    // The JDK passes them in the locale's encoding.
     if (System.getProperty("sun.jnu.encoding", "").equalsIgnoreCase("UTF-8"))
       return;
     for (Map.Entry<String, String> variable : variables.entrySet()) {

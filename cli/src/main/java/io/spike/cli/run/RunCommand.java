@@ -71,7 +71,7 @@ public final class RunCommand implements Verb {
     Loader.Renderer renderer = snapshot -> {
       Delivery delivery = Delivery.render(selection, snapshot, !program.isEmpty(), environment.inherited());
       if (exec == null)
-        ProgramEnvironment.requireEncodable(delivery.variables());
+        ProgramEnvironment.requireFitForChildProcess(delivery.variables());
       return delivery;
     };
     try (Loader loader = new Loader(connection(parsed, console), selection, renderer,

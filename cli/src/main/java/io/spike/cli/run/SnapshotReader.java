@@ -67,9 +67,12 @@ final class SnapshotReader {
     for (String folder : selection.folders()) {
       list(folder, paths, snapshot);
     }
-    paths.addAll(delivered);
     for (String path : paths) {
-      read(path, snapshot);
+      read(path, true, snapshot);
+    }
+    for (String path : delivered) {
+      if (!paths.contains(path))
+        read(path, false, snapshot);
     }
     for (String folder : selection.folders()) {
       if (snapshot.values().keySet().stream().noneMatch(path -> path.startsWith(folder)))
@@ -98,14 +101,19 @@ final class SnapshotReader {
     }
   }
 
-  private void read(String path, Snapshot snapshot) throws LoadException {
+  private void read(String path, boolean isListed, Snapshot snapshot) throws LoadException {
     Positioned<GetSecretAnswer> answer;
     try {
       answer = client.callWithPosition(SecretEndpoints.GET_SECRET, new GetSecretRequest(path, 0));
     } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.NOT_FOUND && !namedSecrets.contains(path))
+      CommandException error = SecretsByPath.errorForPath(e, path);
+      if (namedSecrets.contains(path) || LoadException.kindOf(e) != LoadException.Kind.DENIAL)
+        throw new LoadException(e, error);
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return;
-      throw new LoadException(e, SecretsByPath.errorForPath(e, path));
+      throw new LoadException(e, new CommandException(error.exitCode(), error.getMessage() + (isListed
+          ? " (A folder is delivered whole: repair or delete that secret, or name the others.)"
+          : " (To continue without that secret, restart this command.)")));
     }
     try (SecretValues values = answer.response().data()) {
       if (values == null && namedSecrets.contains(path))

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,6 +29,7 @@ final class Supervisor {
   private static final Duration MAX_DELAY = Duration.ofSeconds(5);
   /** From SIGTERM to SIGKILL. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(5);
   private static final Backoff RELOAD_BACKOFF = Backoff.of(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
   private sealed interface Event {}
@@ -43,7 +45,7 @@ final class Supervisor {
   /** Gives the process that a delivery needs. */
   @FunctionalInterface
   interface Launcher {
-    ProcessBuilder build(List<String> command, Map<String, String> variables) throws CommandException;
+    ProcessBuilder build(List<String> command, Map<String, String> variables);
   }
 
   private final List<String> command;
@@ -59,6 +61,7 @@ final class Supervisor {
   private @Nullable Long firstChangeAt;
   /** When to react, by {@link System#nanoTime}; null if there is nothing to do. */
   private @Nullable Long dueAt;
+  private @Nullable Long signalledAt;
   private boolean needsReload;
   private int reloadFailures;
   private volatile boolean isTerminating;
@@ -121,7 +124,10 @@ final class Supervisor {
         case null -> react(signals);
         case Delivered(Delivery delivery) -> schedule(delivery);
         case Exited(Process process) when process.equals(program) -> {
-          return process.exitValue();
+          if (!wasKilledByOwnSignal(process))
+            return process.exitValue();
+          console.notice(command.getFirst() + " did not handle SIG" + reaction.signal() + "; starting it again");
+          startProgram(signals);
         }
         case Exited(Process process) when process.equals(reload) -> onReloadEnd(process.exitValue());
         case Signalled(String name) when command.isEmpty() && Set.of("TERM", "INT", "QUIT", "HUP").contains(name) -> {
@@ -131,6 +137,12 @@ final class Supervisor {
         case Exited _,Signalled _ -> {}
       }
     }
+  }
+
+  /** A program that is still starting has not installed its handler yet. */
+  private boolean wasKilledByOwnSignal(Process process) {
+    return reaction.signal() != null && signalledAt != null && System.nanoTime() - signalledAt < MAX_DELAY.toNanos()
+        && !isTerminating && process.exitValue() == SignalForwarder.exitStatusOf(reaction.signal());
   }
 
   private void schedule(Delivery delivery) {
@@ -163,24 +175,27 @@ final class Supervisor {
       restart(program, signals, hasNewVariables);
     } else if (program != null && reaction.signal() != null) {
       console.notice("the files have changed; sending SIG" + reaction.signal() + " to " + command.getFirst());
+      needsReload = false;
+      signalledAt = System.nanoTime();
       signals.send(reaction.signal());
-    } else if (reaction.reloadCommand() != null) {
-      // Its end schedules the next one.
-      if (reload != null)
-        return;
+    } else if (reaction.reloadCommand() != null && reload == null) {
+      // The end of a running one schedules the next.
+      needsReload = false;
       startReload(reaction.reloadCommand(), signals);
     }
-    needsReload = false;
   }
 
   private void restart(Process running, SignalForwarder signals, boolean hasNewVariables)
       throws CommandException, InterruptedException {
-    console.notice("the " + (hasNewVariables ? "variables" : "files") + " have changed; restarting " + command.getFirst());
-    long start = System.nanoTime();
-    ProcessTree.stop(running, STOP_TIMEOUT);
-    // Many programs survive these two signals, so an old one says nothing.
+    // Some programs stop after SIGINT or SIGQUIT, and need time for it. Others continue.
     Long interrupted = interruptedAt;
-    if (isTerminating || (interrupted != null && start - interrupted < STOP_TIMEOUT.toNanos()))
+    if (interrupted != null && System.nanoTime() - interrupted < STOP_TIMEOUT.toNanos()) {
+      dueAt = interrupted + STOP_TIMEOUT.toNanos();
+      return;
+    }
+    console.notice("the " + (hasNewVariables ? "variables" : "files") + " have changed; restarting " + command.getFirst());
+    ProcessTree.stop(running, STOP_TIMEOUT);
+    if (isTerminating || !Objects.equals(interrupted, interruptedAt))
       return;
     // The files already have the values that arrived meanwhile.
     for (Iterator<Event> waiting = events.iterator(); waiting.hasNext();) {
@@ -196,19 +211,35 @@ final class Supervisor {
     try {
       program = observe(signals.startTarget(launcher.build(command, latest.variables())));
       announced = latest;
+      needsReload = false;
+      signalledAt = null;
     } catch (IOException e) {
       throw ProgramErrors.of(command.getFirst(), e);
     }
   }
 
-  private void startReload(String text, SignalForwarder signals) throws CommandException {
+  private void startReload(String text, SignalForwarder signals) {
     console.notice("running the reload command");
     try {
       // The program owns the standard input.
-      reload = observe(signals.start(launcher.build(List.of("/bin/sh", "-c", text), Map.of())
+      Process process = observe(signals.start(launcher.build(List.of("/bin/sh", "-c", text), Map.of())
           .redirectInput(new File("/dev/null"))));
+      reload = process;
+      Thread.ofVirtual().name("reload-timeout").start(() -> stopAfterTimeout(process));
     } catch (IOException e) {
-      events.add(new Failed(e));
+      onReloadEnd(ProgramErrors.of("/bin/sh", e).exitCode());
+    }
+  }
+
+  /** A command that hangs would hold back all later ones. */
+  private void stopAfterTimeout(Process process) {
+    try {
+      if (process.waitFor(RELOAD_TIMEOUT))
+        return;
+      console.notice("stopping the reload command after " + GoDuration.format(RELOAD_TIMEOUT));
+      ProcessTree.stop(process, STOP_TIMEOUT);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 

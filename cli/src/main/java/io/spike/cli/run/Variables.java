@@ -42,7 +42,17 @@ final class Variables {
 
   private record Assigned(Template template) implements Source {}
 
-  private record Overridden(String value) implements Source {}
+  /** @param isLocalOnly whether no secret or flag has that variable */
+  private record Overridden(String value, boolean isLocalOnly) implements Source {}
+
+  /**
+   * A value with references.
+   *
+   * @param description errors name it instead of quoting what may be a password
+   * @param prefix that of its secret, so that it finds its own keys
+   * @param isStored whether it comes from a secret, whose writers must not reach the developer's own variables
+   */
+  private record Container(String description, String prefix, boolean isStored) {}
 
   private final Selection selection;
   private final Snapshot snapshot;
@@ -62,7 +72,7 @@ final class Variables {
       });
     }
     selection.variables().forEach((name, template) -> byName.put(name, new Assigned(template)));
-    selection.overrides().forEach((key, value) -> byName.put(overriddenName(key), new Overridden(value)));
+    selection.overrides().forEach((key, value) -> byName.compute(overriddenName(key), (_, earlier) -> new Overridden(value, earlier == null)));
   }
 
   private void addImported(KeyReference from, Selection.Import through) {
@@ -73,8 +83,9 @@ final class Variables {
     // Only the order of the arguments expresses a precedence, and only between keys that are spelled alike.
     boolean collides = earlier != null && (earlier.collides || earlier.through.equals(through)
         || !(earlier.through.prefix() + earlier.from.key()).equals(through.prefix() + from.key()));
-    if (earlier == null || !earlier.from.equals(from))
-      byName.put(name, new Imported(from, through, earlier, collides));
+    byName.put(name, earlier != null && earlier.from.equals(from)
+        ? new Imported(from, through, earlier.replaced, earlier.collides)
+        : new Imported(from, through, earlier, collides));
   }
 
   /** The file can use the secret's spelling of a key, and can set other variables in any spelling. */
@@ -149,19 +160,15 @@ final class Variables {
 
   /** Fills a template of the command line. */
   String fill(Template template) throws CommandException {
-    return fill(template, "", null);
+    return fill(template, null);
   }
 
-  /**
-   * @param prefix that of the secret which contains the template, so that it finds its own keys
-   * @param container the value that contains the template. Errors name it instead of quoting what may be a password
-   */
-  private String fill(Template template, String prefix, @Nullable String container) throws CommandException {
+  private String fill(Template template, @Nullable Container container) throws CommandException {
     if (++depth > MAX_DEPTH)
-      throw CommandException.usage((container == null ? "a template" : container) + " refers to itself, or through more than "
+      throw CommandException.usage((container == null ? "a template" : container.description) + " refers to itself, or through more than "
           + MAX_DEPTH + " references; name the key that you mean as {{PATH:KEY|raw}}.");
     String text = template.render(name -> {
-      String value = lookUp(name, prefix, container);
+      String value = lookUp(name, container);
       filledCharacters += value.length();
       if (filledCharacters > MAX_FILLED_CHARACTERS)
         throw CommandException.usage("the references expand to more than " + MAX_FILLED_CHARACTERS + " characters.");
@@ -171,18 +178,20 @@ final class Variables {
     return text;
   }
 
-  private String lookUp(String name, String prefix, @Nullable String container) throws CommandException {
+  private String lookUp(String name, @Nullable Container container) throws CommandException {
     KeyReference reference = KeyReference.parse(name);
     if (reference == null) {
-      for (String candidate : List.of(nameOf(prefix + name), name, nameOf(name))) {
-        if (byName.containsKey(candidate))
+      for (String candidate : List.of(nameOf((container == null ? "" : container.prefix) + name), name, nameOf(name))) {
+        Source source = byName.get(candidate);
+        boolean isHidden = container != null && container.isStored && source instanceof Overridden local && local.isLocalOnly;
+        if (source != null && !isHidden)
           return resolve(candidate);
       }
     } else if (snapshot.values().getOrDefault(reference.path(), Map.of()).containsKey(reference.key())) {
       return valueOf(reference, "");
     }
     throw new CommandException(ExitCode.NOT_FOUND, container != null
-        ? container + " refers to a key that none of the named secrets has; name that secret too."
+        ? container.description + " refers to a key that none of the named secrets has; name that secret too."
         : reference != null
             ? "Key not found: " + reference.path() + " has no key '" + reference.key() + "'."
             : "Key not found: no variable is named '" + name + "'; name its secret, as in {{PATH:" + name + "|raw}}.");
@@ -194,7 +203,7 @@ final class Variables {
       value = switch (Objects.requireNonNull(byName.get(name))) {
         case Imported imported -> valueOf(checkReplacements(name, imported).from, imported.through.prefix());
         case Assigned assigned -> fill(assigned.template);
-        case Overridden overridden -> expand(overridden.value, "", name + " in the .env file");
+        case Overridden overridden -> expand(overridden.value, new Container(name + " in the .env file", "", false));
       };
       resolved.put(name, value);
     }
@@ -219,15 +228,15 @@ final class Variables {
     String value = resolved.get(cacheKey);
     if (value == null) {
       String stored = snapshot.values().getOrDefault(reference.path(), Map.of()).getOrDefault(reference.key(), "");
-      value = expand(stored, prefix, "the value of " + reference);
+      value = expand(stored, new Container("the value of " + reference, prefix, true));
       resolved.put(cacheKey, value);
     }
     return value;
   }
 
-  private String expand(String value, String prefix, String container) throws CommandException {
+  private String expand(String value, Container container) throws CommandException {
     return selection.expands() && Template.hasReference(value)
-        ? fill(parseTemplate(container, value), prefix, container)
+        ? fill(parseTemplate(container.description, value), container)
         : value;
   }
 }

@@ -81,6 +81,8 @@ class DeliveryTest {
   @CsvSource(delimiter = '>', quoteCharacter = '`', textBlock = """
       shop/                                      > shop/db:password and shop/mail:password both map to password
       shop/ shop/db                              > shop/db:password and shop/mail:password both map to password
+      shop/db shop/                              > shop/db:password and shop/mail:password both map to password
+      urls --expand --env-file local             > the value of urls:url refers to a key that none of the named secrets has
       --env-names dashed plain                   > dashed:api-key and plain:api_key both map to API_KEY
       --env-names sftp                           > the key 'path' of sftp would set PATH
       --prefix LD_=loader                        > the key 'PRELOAD' of loader would set LD_PRELOAD

@@ -70,7 +70,7 @@ final class AttemptFailures {
         .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
         + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
     return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response),
-        similarPath, errorCause(response), null);
+        similarPath, errorCause(response), response.headers().firstValue(Headers.REQUEST_ID).isPresent(), null);
   }
 
   private static ErrorCause errorCause(HttpResponse<byte[]> response) {

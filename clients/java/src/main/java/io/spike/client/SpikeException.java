@@ -41,7 +41,7 @@ public final class SpikeException extends RuntimeException {
   private final String requestId;
   private final boolean outcomeUnknown;
   private final ErrorCause errorCause;
-  private final boolean certificateRejected;
+  private final boolean nodeAnswer;
   /** -1 if the response did not report it. */
   private final long currentVersion;
   private final @Nullable String neighbour;
@@ -55,7 +55,7 @@ public final class SpikeException extends RuntimeException {
     this.requestId = requestId;
     this.outcomeUnknown = outcomeUnknown;
     this.errorCause = failure.errorCause();
-    this.certificateRejected = failure.retryDecision() == AttemptFailure.RetryDecision.UNTRUSTED;
+    this.nodeAnswer = failure.isNodeAnswer();
     this.currentVersion = failure.currentVersion();
     this.neighbour = failure.similarPath();
   }
@@ -118,9 +118,12 @@ public final class SpikeException extends RuntimeException {
     return errorCause == ErrorCause.INVALID_TOKEN;
   }
 
-  /** Returns whether a node was reached, but one side rejected the other's certificate. The kind is then {@link Kind#UNAVAILABLE}. */
-  public boolean isCertificateRejected() {
-    return certificateRejected;
+  /**
+   * Returns whether a node ended the call with a final response, or one side rejected the other's certificate. It is false
+   * if no node was reached or ready, even if a proxy responded with a status such as 404.
+   */
+  public boolean isNodeAnswer() {
+    return nodeAnswer;
   }
 
   /** Returns the current version (0 for none) after a failed check-and-set; empty for any other failure. */
