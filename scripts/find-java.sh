@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the launcher and by CI to locate a JDK 25 and Maven. Part of the client package, so it must work with the bash 3.2 of macOS.
+# Sourced by the launcher and by CI to locate a JDK 25 and Maven. It must work with the bash 3.2 of macOS.
 
 # Whether $1 is the home of a JDK 25; starts no subprocess.
 is_jdk_25() {
@@ -38,7 +38,7 @@ find_maven() {
 # Prints the command that installs $1, which is jdk or maven, on this system.
 install_command() {
   local jdk='sdk install java 25-tem (SDKMAN: https://sdkman.io)' maven='sdk install maven (SDKMAN: https://sdkman.io)'
-  if [[ $OSTYPE == darwin* ]]; then
+  if [[ ${BASH_VERSINFO[5]} == *-darwin* ]]; then
     jdk='brew install --cask temurin@25' maven='brew install maven'
   elif command -v apt-cache > /dev/null; then
     maven='sudo apt-get install maven'

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.process.CallersEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -90,6 +91,7 @@ final class Kubectl {
     ProcessBuilder builder = new ProcessBuilder(command).directory(console.directory().toAbsolutePath().toFile());
     builder.environment().clear();
     builder.environment().putAll(console.environment());
+    CallersEnvironment.restore(builder.environment());
     try {
       Process process = builder.start();
       // kubectl must not wait for a password: its prompt would not be visible.
