@@ -98,9 +98,9 @@ echo "the archive ran the quick start"
 
 # ---- The client archive
 variables=$( (there "$spike" dev env))
-tar -C "$work" -xzf "$packages"/spike-client-*.tar.gz
+tar -C "$work" -xzf "$packages"/spike-client-*.linux-"$architecture".tar.gz
 has_notices "$work"/spike-client-*
-[ "$( (there JAVA_HOME="$jdk" "$work"/spike-client-*/bin/spike secret get shop/db/creds password))" = n3w ] ||
+[ "$( (there "$work"/spike-client-*/bin/spike secret get shop/db/creds password))" = n3w ] ||
   fail "the client archive cannot read the secret"
 echo "the client archive read a secret"
 

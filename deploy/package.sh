@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Builds the installable packages from the distribution in cli/target/dist. Run by `./spike package`.
-#   spike-VERSION-linux-ARCH.tar.gz  the command and the servers, with a bundled JVM
-#   spike_VERSION_ARCH.deb           the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
-#   spike-client-VERSION.tar.gz      the command without the servers, for any architecture; uses an installed JDK 25
-#   repository/                      the Java client and the Spring Boot starter as a Maven repository
+#   spike-VERSION-linux-ARCH.tar.gz      the command and the servers, with a bundled JVM
+#   spike_VERSION_ARCH.deb               the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
+#   spike-client-VERSION.OS-ARCH.tar.gz  the command without the servers, with a smaller JVM
+#   repository/                          the Java client and the Spring Boot starter as a Maven repository
 #   spike-VERSION.cdx.json, THIRD-PARTY-NOTICES.txt      the bill of materials and license notices of the first two, which also contain them
-# ARCH is x64 or arm64. The first two require Linux, and all but the repository Python 3.9.
+# OS is linux or macos, and ARCH is x64 or arm64. The first two require Linux, and all but the repository Python 3.9.
 # Usage: deploy/package.sh [--client | --repository] [DIRECTORY]      default: target/package; output of an earlier run is replaced
 # --client: build only the client archive
 # --repository: build only the Maven repository
@@ -42,6 +42,9 @@ libraries=(api common/spiffe clients/java clients/spring-boot-starter)
 image=$to/spike-$version
 runtime_jdk=${SPIKE_PACKAGE_JDK:-$jdk}
 architecture=$(sed -n 's/x86_64/x64/; s/amd64/x64/; s/aarch64/arm64/; s/^OS_ARCH="\(.*\)"/\1/p' "$runtime_jdk/release")
+system=$(uname -s | sed 's/Linux/linux/; s/Darwin/macos/')
+# With a hyphen before the system, the name would match spike-*-linux-*.tar.gz, by which users and the Dockerfile select the full archive.
+client_archive=spike-client-$version.$system-$architecture.tar.gz
 case $(tar --version) in
   *'GNU tar'*) as_root=(--owner=0 --group=0) ;;
   *) as_root=(--uid 0 --gid 0) ;;
@@ -51,6 +54,8 @@ sha1=$(command -v sha1sum || command -v shasum)
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
 # It does not report jdk.crypto.cryptoki, the provider of the PKCS#11 sealer.
 modules=java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.crypto.cryptoki,jdk.httpserver,jdk.management,jdk.unsupported
+# For the client's jars, jdeps also reports java.logging, java.management, java.sql and java.xml, for code that its commands do not use.
+client_modules=java.net.http,jdk.httpserver,jdk.unsupported
 
 caches=
 [ "${SPIKE_PACKAGE_CACHES-}" != no ] || caches=--no-caches
@@ -81,19 +86,24 @@ add_notices() { "$root/deploy/third-party.py" "$work/dependencies.json" "$runtim
 # Services run as dedicated users, and the checkout may have been created and built with a umask that denies them access.
 open_to_all() { chmod -R u=rwX,go=rX "$1"; }
 
-# The distribution with a JVM, and AOT caches built by that JVM. The caches stay valid in any location if file times are preserved.
-make_image() {
+# Puts the launcher and a JVM with modules $2 into directory $1.
+add_runtime() {
   local strip=--strip-debug
   # That option runs this machine's objcopy, which reads only its own architecture.
   [ "$runtime_jdk" = "$jdk" ] || strip=--strip-java-debug-attributes
-  mkdir -p "$image/bin"
-  "$runtime_jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$modules" "$strip" --no-header-files --no-man-pages --output "$image/runtime"
+  mkdir -p "$1/bin"
+  cp "$root/spike" "$1/bin"
+  "$runtime_jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$2" "$strip" --no-header-files --no-man-pages --output "$1/runtime"
   # jlink copies the build machine's CA certificates. Commands and servers read the CA bundle of the machine that they run on.
-  rm -f "$image/runtime/lib/security/cacerts"
+  rm -f "$1/runtime/lib/security/cacerts"
+}
+
+# The distribution with a JVM, and AOT caches built by that JVM. The caches stay valid in any location if file times are preserved.
+make_image() {
+  add_runtime "$image" "$modules"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
   cp -r "$root/controllers/sync/target/dist" "$image/sync"
   cp -r "$root/controllers/rotator/target/dist" "$image/rotator"
-  cp "$root/spike" "$image/bin"
   add_notices "$image"
   cp "$image/bom.cdx.json" "$to/spike-$version.cdx.json"
   cp "$image/THIRD-PARTY-NOTICES.txt" "$to"
@@ -109,21 +119,20 @@ make_image() {
   open_to_all "$image"
 }
 
-# The jars of short-lived commands. It has no AOT cache, which would work only with the JVM that built it.
+# The same for the jars of short-lived commands.
 make_client() {
   local name=spike-client-$version jars
-  local stage=$to/$name
-  rm -rf "$stage"
-  mkdir -p "$stage"/{bin,lib}
+  local stage=$work/$name
+  add_runtime "$stage" "$client_modules"
+  mkdir "$stage/lib"
   sed 's|:lib/spike-dev-[^:]*||' "$dist/lean.classpath" > "$stage/lean.classpath"
   jars=$(tr : '\n' < "$stage/lean.classpath")
   (cd "$dist" && xargs -I {} cp {} "$stage/lib" <<< "$jars")
-  cp "$dist"/{lean.flags,admin.commands} "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
-  cp "$root/spike" "$stage/bin"
+  cp "$dist"/{lean.flags,resident.flags,admin.commands} "$root/LICENSE" "$stage"
   add_notices "$stage"
+  [ -n "$caches" ] || quietly "$java" "@$dist/server.flags" -XX:TieredStopAtLevel=1 -cp "$dist/lib/*" io.spike.dev.AotTraining "$stage"
   open_to_all "$stage"
-  tar -C "$to" "${as_root[@]}" -czf "$stage.tar.gz" "$name"
-  rm -r "$stage"
+  tar -C "$work" "${as_root[@]}" -czf "$to/$client_archive" "$name"
 }
 
 # The files of directories $2... as a jar whose bytes depend only on their names and content.
@@ -202,7 +211,7 @@ list_dependencies
 note "building the client archive"
 make_client
 if [ -n "$only" ]; then
-  (cd "$to" && du -h "spike-client-$version.tar.gz")
+  (cd "$to" && du -h "$client_archive")
   exit 0
 fi
 note "building the JVM and its AOT caches"

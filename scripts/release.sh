@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/reference/compatibility.md.
 # Requires JDK 25, Maven, Python 3.9, Node.js 20, Helm, dpkg-deb, and Docker as scripts/release/image.sh describes.
-# Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]
+# Usage: scripts/release.sh [--trial] [--include PACKAGES] [--client ARCHIVE] [DIRECTORY]
 # DIRECTORY: by default target/release, which is replaced; another directory must be empty
 # --trial: build files for tests, which scripts/release/publish.sh refuses. It accepts a snapshot version, a commit without its section in
 #   the changelog or without a passed scripts/release-check.sh, and included packages without AOT caches.
 # --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
+# --client: add the client archive for macOS, from `./spike package --client` of this commit
 set -euo pipefail
 umask 022
 
@@ -15,6 +16,7 @@ note() { echo "release: $*" >&2; }
 
 trial=
 other=
+client=
 while [ $# -gt 0 ]; do
   case $1 in
     --trial) trial=yes ;;
@@ -24,12 +26,16 @@ while [ $# -gt 0 ]; do
       [ -s "$other/image.tar" ] || fail "$other has no image.tar; build it with scripts/release/image.sh"
       shift
       ;;
+    --client)
+      client=$(realpath -e "${2:?--client needs an archive}")
+      shift
+      ;;
     *) break ;;
   esac
   shift
 done
 if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
-  echo "Usage: scripts/release.sh [--trial] [--include PACKAGES] [DIRECTORY]" >&2
+  echo "Usage: scripts/release.sh [--trial] [--include PACKAGES] [--client ARCHIVE] [DIRECTORY]" >&2
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/release}")
@@ -83,13 +89,20 @@ note "building the image"
 [ -s "$work/image.tar" ] || fail "a release needs the image; start a Docker engine"
 jar_checksums() {
   # shellcheck disable=SC2016 # tar sets the variable
-  tar -xzf "$1"/spike-*-linux-*.tar.gz --exclude='*/runtime/*' --wildcards '*.jar' --to-command='echo "$TAR_FILENAME $(sha256sum)"' | sort
+  tar -xzf "$1" --exclude='*/runtime/*' --wildcards '*.jar' --to-command='echo "$TAR_FILENAME $(sha256sum)"' | sort
 }
+require_same_jars() {
+  diff <(jar_checksums "$1") <(jar_checksums "$2") >&2 || fail "$2 has different jars; build it from this commit, with the same JDK version"
+}
+if [ -n "$client" ]; then
+  require_same_jars "$files"/spike-client-*.tar.gz "$client"
+  cp "$client" "$files"
+fi
 if [ -n "$other" ]; then
-  diff <(jar_checksums "$files") <(jar_checksums "$other") >&2 || fail "$other has different jars; build it from this commit, with the same JDK version"
+  require_same_jars "$files"/spike-*-linux-*.tar.gz "$other"/spike-*-linux-*.tar.gz
   [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/keeper.aot' '*/spike.aot' > /dev/null ||
     fail "the archive in $other lacks an AOT cache"
-  cp "$other"/{spike-*-linux-*.tar.gz,spike_*.deb} "$files"
+  cp "$other"/{spike-*-linux-*.tar.gz,spike-client-*.tar.gz,spike_*.deb} "$files"
 else
   note "the release has only this machine's architecture; --include adds the other"
 fi

@@ -12,7 +12,7 @@ permissions: {}
 concurrency: release-${{ github.ref }}
 
 env:
-  # The packages bundle this JDK, and both architectures must compile the same jars. Update it before a release.
+  # The packages bundle this JDK, and all platforms must compile the same jars. Update it before a release.
   JDK_VERSION: 25.0.3
   HELM_VERSION: v4.2.0
   COSIGN_VERSION: v3.0.4
@@ -58,8 +58,40 @@ jobs:
           path: target/package
           if-no-files-found: error
 
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ env.JDK_VERSION }}
+      - name: Build the client archive
+        run: ./spike package --client
+      - name: Store and read a secret with it
+        run: |
+          tar -C "$RUNNER_TEMP" -xzf target/package/spike-client-*.tar.gz
+          client=$(echo "$RUNNER_TEMP"/spike-client-*)
+          # With this option, the JVM fails unless it can use the AOT cache.
+          echo -XX:AOTMode=on >> "$client/lean.flags"
+          ./spike dev --nodes 1 --keepers 1 > dev.log &
+          until grep -qx ready dev.log; do kill -0 $!; sleep 1; done
+          "$client/bin/spike" secret put hello greeting=world
+          [ "$("$client/bin/spike" run hello -- printenv greeting)" = world ]
+          kill $!
+      - uses: actions/upload-artifact@v5
+        with:
+          name: macos
+          path: target/package
+          if-no-files-found: error
+
   build:
-    needs: [check, pods, arm64]
+    needs: [check, pods, arm64, macos]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -95,6 +127,10 @@ jobs:
           path: ${{ runner.temp }}/arm64
       - uses: actions/download-artifact@v6
         with:
+          name: macos
+          path: ${{ runner.temp }}/macos
+      - uses: actions/download-artifact@v6
+        with:
           pattern: passed-*
           merge-multiple: true
           path: target/release-check
@@ -103,7 +139,7 @@ jobs:
           scripts/release-check.sh --passed
           mode=(--trial)
           [ "$GITHUB_EVENT_NAME" != push ] || mode=()
-          scripts/release.sh "${mode[@]}" --include "$RUNNER_TEMP/arm64" "$RUNNER_TEMP/release"
+          scripts/release.sh "${mode[@]}" --include "$RUNNER_TEMP/arm64" --client "$RUNNER_TEMP"/macos/*.tar.gz "$RUNNER_TEMP/release"
       - name: Test the files
         run: CLIENT_JAVA_HOME=$JAVA_HOME_21_X64 deploy/check.sh "$RUNNER_TEMP/release"
       - name: Check that the files can be published

@@ -103,7 +103,7 @@ class RestrictedHostIT {
   }
 
   /** Responds to the next request with 407, and returns its header lines. */
-  private static List<String> challenge(ServerSocket proxy) throws IOException {
+  static List<String> challenge(ServerSocket proxy) throws IOException {
     try (Socket client = proxy.accept()) {
       List<String> lines = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8)).lines()
           .takeWhile(line -> !line.isEmpty()).toList();

@@ -2,8 +2,9 @@ package io.spike.dev;
 
 import io.spike.api.GetSecretAnswer;
 import io.spike.api.SecretValues;
-import io.spike.api.wire.SecretCodecs;
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.wire.SecretCodecs;
+import io.spike.cli.Spike;
 import io.spike.cli.StartupTraining;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidConfig;
@@ -20,9 +21,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -40,16 +43,27 @@ final class AotTraining {
 
   private AotTraining() {}
 
+  /** Writes the cache of the client package in the directory {@code args[0]}, which cannot run this class itself. */
+  static void main(String[] args) throws IOException, InterruptedException {
+    System.setProperty("logback.configurationFile", Spike.LOGBACK_CONFIG);
+    Path dist = Path.of(args[0]).toAbsolutePath();
+    run(dist.resolve("runtime/bin/java"), dist);
+    // The Workload API's threads would delay the build by seconds.
+    System.exit(0);
+  }
+
   /**
-   * Writes the cache.
+   * Writes {@code spike.aot}.
    *
    * @param java the JVM that will use it
-   * @param flags its argument file
-   * @param classPath exactly as the launcher passes it
-   * @param cache the output file
+   * @param dist the distribution, with its jars, {@code lean.flags} and {@code lean.classpath}
    * @throws IOException if the training run fails, leaving no cache
    */
-  static void run(Path java, Path flags, String classPath, Path cache) throws IOException, InterruptedException {
+  static void run(Path java, Path dist) throws IOException, InterruptedException {
+    Path cache = dist.resolve("spike.aot");
+    Path flags = dist.resolve("lean.flags");
+    String classPath = Arrays.stream(Files.readAllLines(dist.resolve("lean.classpath")).getFirst().split(":"))
+        .map(jar -> dist.resolve(jar).toString()).collect(Collectors.joining(":"));
     Files.deleteIfExists(cache);
     Path socketDirectory = Files.createTempDirectory("spike-aot-");
     DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, SVID_LIFETIME);

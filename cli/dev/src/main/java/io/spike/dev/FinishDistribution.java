@@ -5,11 +5,10 @@ import io.spike.cli.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,29 +50,27 @@ public final class FinishDistribution {
     Logger log = LoggerFactory.getLogger(FinishDistribution.class);
     Path dist = Path.of(args[0]).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    List<Path> jars = findJars(CLI_ARTIFACTS, dist);
     Files.writeString(dist.resolve("java"), java + "\n");
-    Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n"
-        + classPath(findJars(EXTRA_ARTIFACTS, dist).stream().map(dist::relativize)) + "\n");
+    Files.writeString(dist.resolve("lean.classpath"), 
+        classPath(CLI_ARTIFACTS, dist) + "\n" + classPath(EXTRA_ARTIFACTS, dist) + "\n");
     Files.write(dist.resolve("admin.commands"), AdminCommands.prefixes());
     Path pending = dist.resolve("caches-pending");
     Files.deleteIfExists(pending);
     if (List.of(args).contains(DEFER_CACHES))
       Files.createFile(pending);
     else if (!List.of(args).contains(NO_CACHES))
-      train(java, dist, classPath(jars.stream()), log);
+      train(java, dist, log);
     Files.writeString(dist.resolve("built"), "");
     // The Workload API's threads would delay the build by seconds.
     System.exit(0);
   }
 
   /** Trains both caches concurrently, because each run leaves a processor idle for much of its time. */
-  private static void train(Path java, Path dist, String cliClassPath, Logger log)
+  private static void train(Path java, Path dist, Logger log)
       throws InterruptedException, ExecutionException {
-    FutureTask<Path> cliTraining = new FutureTask<>(() -> {
-      Path cache = dist.resolve("spike.aot");
-      AotTraining.run(java, dist.resolve("lean.flags"), cliClassPath, cache);
-      return cache;
+    FutureTask<?> cliTraining = new FutureTask<>(() -> {
+      AotTraining.run(java, dist);
+      return null;
     });
     Thread.ofPlatform().start(cliTraining);
     try {
@@ -90,12 +87,12 @@ public final class FinishDistribution {
     }
   }
 
-  private static List<Path> findJars(List<String> artifacts, Path dist) throws IOException {
-    List<Path> jars = new ArrayList<>();
+  private static String classPath(List<String> artifacts, Path dist) throws IOException {
+    StringJoiner jars = new StringJoiner(":");
     for (String artifact : artifacts) {
-      jars.add(findJar(artifact, dist.resolve("lib")));
+      jars.add(dist.relativize(findJar(artifact, dist.resolve("lib"))).toString());
     }
-    return jars;
+    return jars.toString();
   }
 
   private static Path findJar(String artifact, Path lib) throws IOException {
@@ -105,9 +102,5 @@ public final class FinishDistribution {
         throw new IllegalStateException("the distribution has " + matches.size() + " jars of " + artifact);
       return matches.getFirst();
     }
-  }
-
-  private static String classPath(Stream<Path> jars) {
-    return jars.map(Path::toString).collect(Collectors.joining(":"));
   }
 }
