@@ -51,7 +51,7 @@ public final class FinishDistribution {
     Path dist = Path.of(args[0]).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Files.writeString(dist.resolve("java"), java + "\n");
-    Files.writeString(dist.resolve("lean.classpath"), 
+    Files.writeString(dist.resolve("lean.classpath"),
         classPath(CLI_ARTIFACTS, dist) + "\n" + classPath(EXTRA_ARTIFACTS, dist) + "\n");
     Files.write(dist.resolve("admin.commands"), AdminCommands.prefixes());
     Path pending = dist.resolve("caches-pending");
