@@ -1,7 +1,7 @@
 # Builds an image with the CLI and the servers from the archive that `./spike package` creates:
 #   docker build -f deploy/Dockerfile -t spike target/package
 # If the directory has the archives of both architectures, add --build-arg ARCH=x64 or ARCH=arm64.
-# Any base image with bash, glibc and libstdc++ works; one without apt must include a CA bundle.
+# Any base image with /bin/bash, glibc and libstdc++ works; one without apt must include a CA bundle.
 # Run it read-only, with a writable data volume for Nexus and a memlock limit high enough for keys:
 #   docker run --read-only --tmpfs /tmp:exec --ulimit memlock=67108864 --cap-drop ALL --security-opt no-new-privileges \
 #     --env-file nexus.env -v spike-data:/data -v /run/spire/agent/public:/run/spire/agent/public spike nexus
