@@ -18,6 +18,14 @@ export function valueNote({ carried, version, tokenOf, source }: Use): string {
   return `${token}Still in version ${carried.version}: ${carried.keys?.join(", ") || count(carried.keyCount, "key")}`;
 }
 
+export function OfflineCopy({ until }: { until: string | undefined }) {
+  return until ? (
+    <div class="muted">
+      Offline copy until <Time value={until} />
+    </div>
+  ) : null;
+}
+
 export function usedVersion({ source, version }: Use): string {
   if (source) return `v${source.version} of ${source.path}`;
   return version ? `v${version}` : "the tenant";
@@ -57,6 +65,7 @@ export const useColumns: Columns<Use> = {
   Values: (use) => (
     <>
       <Badge tone={STATES[use.state].tone}>{STATES[use.state].label}</Badge> <span class="muted">{valueNote(use)}</span>
+      <OfflineCopy until={use.keptUntil} />
     </>
   ),
 };

@@ -58,8 +58,14 @@ function mergeUses(
       ...(Date.parse(b.last) > Date.parse(a.last) ? b : a),
       first: Date.parse(b.first) < Date.parse(a.first) ? b.first : a.first,
       count: a.count + b.count,
+      keptUntil: lastCopyEnd([a, b]),
     }),
   );
+}
+
+/** When the last offline copy of these uses ends. */
+export function lastCopyEnd(uses: Use[]): string | undefined {
+  return uses.flatMap((use) => use.keptUntil ?? []).sort((a, b) => Date.parse(b) - Date.parse(a))[0];
 }
 
 export function loadCounts(query: Schema["AuditQuery"]): Loader<Page<Group>> {

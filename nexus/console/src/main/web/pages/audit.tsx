@@ -141,6 +141,7 @@ function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): vo
           Operation: record.operation,
           Path: code(record.path),
           Version: record.version > 0 && record.version,
+          "Offline copy until (UTC)": record.keptUntil && <Time value={record.keptUntil} />,
           Outcome: <Outcome record={record} />,
           Requests: number(record.count),
           Rule: record.policy,

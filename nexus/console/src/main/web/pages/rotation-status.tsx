@@ -1,6 +1,7 @@
 // What is known about a rotation rule. Nothing that is untested or unknown looks fine.
 import { Badge, type Tone } from "../components/layout";
 import { Failure, Loading } from "../components/states";
+import { OfflineCopy } from "../components/uses";
 import { Identity, SecretLink, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useLoad } from "../lib/load";
@@ -98,9 +99,10 @@ export function Holders({ rotation: { path, version } }: Props) {
   return (
     <>
       <Failure error={error} />
-      {data?.holders.map(({ actor, path: derived }) => (
+      {data?.holders.map(({ actor, path: derived, keptUntil }) => (
         <div key={`${actor} ${derived}`}>
           <Identity id={actor} /> {derived && `through ${derived}`}
+          <OfflineCopy until={keptUntil} />
         </div>
       ))}
       {data?.incomplete

@@ -1,9 +1,10 @@
 import { IncidentLinks } from "../components/incidents";
 import { Badge, Panel } from "../components/layout";
 import { Report } from "../components/tables";
-import { newestFirst, STATES, usedVersion, valueNote } from "../components/uses";
+import { newestFirst, OfflineCopy, STATES, usedVersion, valueNote } from "../components/uses";
 import { Identity, SecretLink, Time } from "../components/values";
 import type { CheckedUse, SecretItems } from "../lib/exposure";
+import { lastCopyEnd } from "../lib/reports";
 import { number } from "../lib/text";
 import type { Exposure } from "./secret-exposure";
 
@@ -60,6 +61,7 @@ function KnownValues({ latest, reads, copies, incidents, isExposed }: Reader) {
     <>
       {isExposed ? <Badge tone="bad">exposed</Badge> : <Badge>{label}</Badge>}{" "}
       <span class="muted">{valueNote(worst)}</span> <IncidentLinks ids={incidents} />
+      <OfflineCopy until={lastCopyEnd(reads)} />
       {paths.length > 0 && (
         <div class="prose muted">
           {worst.state === "current" ? "Also in " : "Still in "}

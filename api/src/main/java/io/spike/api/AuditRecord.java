@@ -1,6 +1,7 @@
 package io.spike.api;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An audit record of a change, an access or a denial. Strings are empty if the log lacks them.
@@ -26,9 +27,10 @@ import java.time.Instant;
  * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  * @param recordKind what a metadata entry stores, such as {@code groups}, {@code secret IDs} or {@code token}, or
  *     {@code tenant move} for an import and its secret versions; otherwise empty
+ * @param keptUntil until when the caller keeps an offline copy of the version; null for no copy
  */
 @Json
 public record AuditRecord(Position position, @OmitEmpty long ordinal, Instant time, Instant last, long count,
     String tenant, String actor, String operation, String path, long version, String policy, String outcome,
     String node, String request, String address, @OmitEmpty String presenter, @OmitEmpty String login,
-    @OmitEmpty String recordKind) {}
+    @OmitEmpty String recordKind, @OmitEmpty @Nullable Instant keptUntil) {}

@@ -2,6 +2,7 @@ package io.spike.api;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A token, a secret ID or a version of a secret that matches a leaked value.
@@ -30,7 +31,8 @@ public record LeakMatch(String kind, String name, @OmitEmpty String accessor, @O
    * @param count the number of reads
    * @param first the time of the first
    * @param last the time of the last
+   * @param keptUntil when the last offline copy that it declared of the version ends or ended; null for none
    */
   @Json
-  public record Reader(String actor, long count, Instant first, Instant last) {}
+  public record Reader(String actor, long count, Instant first, Instant last, @OmitEmpty @Nullable Instant keptUntil) {}
 }

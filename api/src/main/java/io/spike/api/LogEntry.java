@@ -165,11 +165,19 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param count the number of identical responses that it stands for; the later ones have no record of their own
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
+   * @param keptUntil until when the caller keeps an offline copy of the version; null for no copy
    */
   @Json
   public record Access(long number, Instant time, String actor, String operation, String path, String policy,
       String address, String request, String outcome, @OmitEmpty long version,
-      @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter, @OmitEmpty String login) {
+      @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter, @OmitEmpty String login,
+      @OmitEmpty @Nullable Instant keptUntil) {
+
+    /** Without an offline copy. */
+    public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
+        String request, String outcome, long version, long count, String presenter, String login) {
+      this(number, time, actor, operation, path, policy, address, request, outcome, version, count, presenter, login, null);
+    }
 
     /** Without a login. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,

@@ -21,9 +21,15 @@ public record RotationHoldersResponse(List<Holder> holders, @OmitEmpty boolean i
    * @param version the version that it read last
    * @param readAt when it did
    * @param path the secret with a derived key that it read; empty for the rule's own
+   * @param keptUntil when the last offline copy that it declared of the version ends or ended; null for none
    */
   @Json
-  public record Holder(String actor, long version, Instant readAt, @OmitEmpty String path) {
+  public record Holder(String actor, long version, Instant readAt, @OmitEmpty String path, @OmitEmpty @Nullable Instant keptUntil) {
+    /** A reader without an offline copy. */
+    public Holder(String actor, long version, Instant readAt, String path) {
+      this(actor, version, readAt, path, null);
+    }
+
     /** A reader of the rule's own secret. */
     public Holder(String actor, long version, Instant readAt) {
       this(actor, version, readAt, "");

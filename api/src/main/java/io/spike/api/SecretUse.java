@@ -27,18 +27,20 @@ import org.jspecify.annotations.Nullable;
  * @param incident the ID of the incident whose item this is, if only that shows it. An item that is no secret has version 0, and
  *     the path {@code incident:ID/KIND/NAME}
  * @param login that of the last use, as {@code ISSUER:SUBJECT}; empty for an SVID
+ * @param keptUntil when the last offline copy that it declared of the version ends or ended; null for none
  */
 @Json
 public record SecretUse(String path, String actor, boolean read, @OmitEmpty boolean exported, long version, long count,
     Instant first, Instant last, String policy, Position grant, @JsonField(absent = "GONE") State state,
     boolean allowed, @OmitEmpty @Nullable Carried carried, @OmitEmpty String tokenOf,
-    @OmitEmpty @Nullable Source source, @OmitEmpty String incident, @OmitEmpty String login) {
-  /** A use without a login. */
+    @OmitEmpty @Nullable Source source, @OmitEmpty String incident, @OmitEmpty String login,
+    @OmitEmpty @Nullable Instant keptUntil) {
+  /** A use without a login or an offline copy. */
   public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
       Instant last, String policy, Position grant, State state, boolean allowed, @Nullable Carried carried,
       String tokenOf, @Nullable Source source, String incident) {
     this(path, actor, read, exported, version, count, first, last, policy, grant, state, allowed, carried, tokenOf,
-        source, incident, "");
+        source, incident, "", null);
   }
 
   /** A use that the audit records show. */
@@ -87,7 +89,8 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
     SecretUse newest = other.last.isAfter(last) ? other : this;
     return new SecretUse(path, actor, read, exported, version, count + other.count,
         other.first.isBefore(first) ? other.first : first, newest.last, newest.policy, newest.grant, state, allowed,
-        carried, tokenOf, source, incident, newest.login);
+        carried, tokenOf, source, incident, newest.login,
+        keptUntil == null || (other.keptUntil != null && other.keptUntil.isAfter(keptUntil)) ? other.keptUntil : keptUntil);
   }
 
   /** Whether the values of a version are still served. */

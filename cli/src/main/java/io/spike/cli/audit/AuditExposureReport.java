@@ -16,12 +16,18 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
+import io.spike.nexus.call.Call;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,10 +131,16 @@ public final class AuditExposureReport extends ClusterVerb {
   private static @Nullable String noteColumn(SecretUse use) {
     if (!use.incident().isEmpty())
       return "see 'spike incident get " + use.incident() + "'";
-    String reusedValues = describeReusedValues(use);
-    if (use.tokenOf().isEmpty())
-      return reusedValues;
-    return "with the token of " + use.tokenOf() + (reusedValues == null ? "" : "; " + reusedValues);
+    String note = Stream
+        .of(use.tokenOf().isEmpty() ? null : "with the token of " + use.tokenOf(), describeOfflineCopy(use.keptUntil()),
+            describeReusedValues(use))
+        .filter(Objects::nonNull).collect(Collectors.joining("; "));
+    return note.isEmpty() ? null : note;
+  }
+
+  /** Null if there is no copy. */
+  static @Nullable String describeOfflineCopy(@Nullable Instant keptUntil) {
+    return keptUntil == null ? null : "offline copy until " + keptUntil.truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** Names the other version that still has the values that the identity saw; null if there is none. */

@@ -17,6 +17,7 @@ import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.nexus.call.Call;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -192,7 +193,7 @@ public final class AuditQueryCommand extends ClusterVerb {
     return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count",
         "outcome",
         "actor",
-        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login", "recordKind");
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login", "recordKind", "keptUntil");
   }
 
   private static int printRecords(Audit audit, Console console, Format format, AuditQuery query, int limit)
@@ -224,10 +225,12 @@ public final class AuditQueryCommand extends ClusterVerb {
         && !record.recordKind().isEmpty()
             ? record.operation() + " (" + record.recordKind() + ")"
             : record.operation();
+    if (format == Format.HUMAN && record.keptUntil() != null)
+      operation += " (" + AuditExposureReport.describeOfflineCopy(record.keptUntil()) + ")";
     rows.printRow(record.time(), operation, record.path(), nullIfZero(record.version()), record.count(),
         record.outcome().isEmpty() ? "done" : record.outcome(), actor, record.policy(), record.position(),
         record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter(),
-        record.login(), record.recordKind());
+        record.login(), record.recordKind(), record.keptUntil());
   }
 
   private static String optionalSuffix(String label, String value) {

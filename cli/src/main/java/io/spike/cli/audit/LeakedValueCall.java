@@ -73,8 +73,9 @@ record LeakedValueCall(LeakedValueRequest request, Console console, Format forma
       if (match.readers().isEmpty())
         table.row(row(cells, "-", "-"));
       for (LeakMatch.Reader reader : match.readers()) {
+        String copy = AuditExposureReport.describeOfflineCopy(reader.keptUntil());
         table.row(row(cells, EscapedIds.toReadable(reader.actor()),
-            reader.last().truncatedTo(ChronoUnit.SECONDS).toString()));
+            reader.last().truncatedTo(ChronoUnit.SECONDS) + (copy == null ? "" : " (" + copy + ")")));
         cells = List.of("", "", "", "");
       }
     }
@@ -99,6 +100,6 @@ record LeakedValueCall(LeakedValueRequest request, Console console, Format forma
     return new Fields().add("kind", match.kind()).add("name", match.name()).add("accessor", match.accessor())
         .add("version", match.version()).add("current", match.current()).add("keys", match.keys())
         .add("readers", match.readers().stream().map(reader -> new Fields().add("actor", reader.actor())
-            .add("count", reader.count()).add("first", reader.first()).add("last", reader.last())).toList());
+            .add("count", reader.count()).add("first", reader.first()).add("last", reader.last()).add("keptUntil", reader.keptUntil())).toList());
   }
 }

@@ -21,6 +21,7 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.nexus.call.Call;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public final class RotationGet extends ClusterVerb {
           .add("copiesIncomplete", copies.incomplete()).add("syncedPaths", copies.syncedPaths());
       if (holders != null)
         document.add("holders", holders.holders().stream().map(holder -> new Fields().add("actor", holder.actor())
-            .add("version", holder.version()).add("readAt", holder.readAt())
+            .add("version", holder.version()).add("readAt", holder.readAt()).add("keptUntil", holder.keptUntil())
             .add("path", holder.path().isEmpty() ? path : holder.path())).toList());
       new Renderer(console.out(), format).print(document, () -> {
         print(console.out(), rotation);
@@ -132,6 +133,10 @@ public final class RotationGet extends ClusterVerb {
     copies.syncedPaths().forEach(path -> out.println("Held by:       unknown pods (" + path + ")"));
     holders.holders().forEach(holder -> out.println("Held by:       " + EscapedIds.toReadable(holder.actor())
         + " (read version " + holder.version() + (holder.path().isEmpty() ? "" : " of " + holder.path()) + " at "
-        + RotationList.time(holder.readAt()) + ")"));
+        + RotationList.time(holder.readAt())
+        + (holder.keptUntil() == null
+            ? ""
+            : "; may start with it from an offline copy until " + RotationList.time(holder.keptUntil()))
+        + ")"));
   }
 }

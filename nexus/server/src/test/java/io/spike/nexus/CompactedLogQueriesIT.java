@@ -8,6 +8,7 @@ import io.spike.api.AuditPage;
 import io.spike.api.Change;
 import io.spike.api.Position;
 import io.spike.api.RotateRequest;
+import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.client.Changes;
@@ -63,7 +64,9 @@ class CompactedLogQueriesIT {
     admin.put(PATH, "{'password':'first'}");
     admin.allowRead("app", APP, PATH);
     AuditCaller app = new AuditCaller(cluster, APP);
-    app.read(PATH);
+    // The later read must not hide this copy.
+    app.ok(Routes.SECRETS_OFFLINE_COPY,
+        "{'maxAgeMillis':3600000,'secrets':{'" + PATH + "':'" + cluster.leaderStore().state().position() + "'}}");
     client.audit().setStorage(0L, false);
     client.audit().recording("acme", "strict");
     app.ok(GET, "{'path':'" + PATH + "'}");
@@ -106,6 +109,8 @@ class CompactedLogQueriesIT {
       SecretUsesAnswer uses = admin.uses(request);
       assertThat(uses.uses()).filteredOn(use -> use.actor().equals(APP)).extracting(SecretUse::count)
           .containsExactly(2L);
+      assertThat(uses.uses()).filteredOn(use -> use.keptUntil() != null).extracting(SecretUse::actor)
+          .containsExactly(APP);
       assertThat(uses.gaps()).isEmpty();
     }
     assertThat(client.audit().unused(null).secrets()).hasSize(1);

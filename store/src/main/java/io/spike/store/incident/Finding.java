@@ -52,6 +52,7 @@ public final class Finding {
   private final NavigableSet<String> operations = new TreeSet<>();
   private final Set<Reference> references = new LinkedHashSet<>();
   private long absentAt;
+  private long keptUntil;
   private long first;
   private long last;
   private long count;
@@ -101,6 +102,12 @@ public final class Finding {
     return this;
   }
 
+  /** Notes when an offline copy ends. It is not stored, because clients renew it every few minutes. */
+  public Finding addOfflineCopy(long until) {
+    keptUntil = Math.max(keptUntil, until);
+    return this;
+  }
+
   public Finding addOperation(String auditName) {
     operations.add(auditName);
     return this;
@@ -126,6 +133,7 @@ public final class Finding {
     operations.addAll(other.operations);
     references.addAll(other.references);
     addAbsence(other.absentAt);
+    addOfflineCopy(other.keptUntil);
     addUses(other.first, other.last, Math.max(0, other.count - count), other.actor);
   }
 
@@ -207,6 +215,11 @@ public final class Finding {
   /** 0 if every scan has found the credential in a secret. */
   public long absentAt() {
     return absentAt;
+  }
+
+  /** 0 unless this scan has found an offline copy in the audit records. */
+  public long keptUntil() {
+    return keptUntil;
   }
 
   /** 0 if there was no use. */

@@ -70,14 +70,14 @@ final class IndexBatch {
     }
     IndexedRecord first = entryRecords.getFirst();
     if (!first.node().isEmpty()) {
-      totals.merge(ByteBuffer.wrap(Totals.nodeKey(first.node())), new Totals(1, 0, first.position()), Totals::plus);
+      totals.merge(ByteBuffer.wrap(Totals.nodeKey(first.node())), new Totals(1, 0, first.position(), 0), Totals::plus);
     }
     if (!first.recordKind().isEmpty()) {
       Optional<Integer> owner = first.targetTenant().isEmpty()
           ? Optional.of(first.tenant())
           : tenants.number(first.targetTenant());
       owner.ifPresent(tenant -> totals.merge(ByteBuffer.wrap(Totals.kindKey(tenant, first.recordKind(), names)),
-          new Totals(1, 0, first.position()), Totals::plus));
+          new Totals(1, 0, first.position(), 0), Totals::plus));
     }
     blocks.forEach((key, block) -> rows.add(new IndexDatabase.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
@@ -108,7 +108,7 @@ final class IndexBatch {
     if (access.outcome().isEmpty() && record.isAllowedByPolicy()) {
       keys.add(Totals.grantKey(names.blindPolicy(record.policyOwner(), access.policy())));
     }
-    Totals one = new Totals(access.count(), access.time(), record.position());
+    Totals one = new Totals(access.count(), access.time(), record.position(), access.keptUntil());
     keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::plus));
   }
 

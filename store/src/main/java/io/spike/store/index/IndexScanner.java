@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.api.Position;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
@@ -447,7 +448,7 @@ final class IndexScanner {
     for (UseRow row : found) {
       Optional.ofNullable(newest.get(row.totals.newestPosition())).or(() -> packed.apply(row.totals.newestPosition()))
           .ifPresent(record -> uses
-              .add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented)));
+              .add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented, row.totals.keptUntil())));
     }
     return uses;
   }

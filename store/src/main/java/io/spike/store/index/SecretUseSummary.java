@@ -11,11 +11,13 @@ import java.util.List;
  * @param count number of uses
  * @param firstTime time of the first use, nanoseconds since 1970; the last is that of {@code newestRecord}
  * @param byPresenter whether these are the uses of the record's presenter, with the token of its actor
+ * @param keptUntil when the last offline copy of the version ends, nanoseconds since 1970; 0 if none was declared
  */
-public record SecretUseSummary(IndexedRecord newestRecord, long count, long firstTime, boolean byPresenter) {
+public record SecretUseSummary(IndexedRecord newestRecord, long count, long firstTime, boolean byPresenter,
+    long keptUntil) {
 
   public SecretUseSummary(IndexedRecord newestRecord, long count, long firstTime) {
-    this(newestRecord, count, firstTime, false);
+    this(newestRecord, count, firstTime, false, newestRecord.access().keptUntil());
   }
 
   /** SPIFFE ID of the identity that knows the values through these uses. */
@@ -42,7 +44,7 @@ public record SecretUseSummary(IndexedRecord newestRecord, long count, long firs
     SecretUseSummary own = new SecretUseSummary(record, access.count(), access.time());
     return access.presenter().isEmpty()
         ? List.of(own)
-        : List.of(own, new SecretUseSummary(record, access.count(), access.time(), true));
+        : List.of(own, new SecretUseSummary(record, access.count(), access.time(), true, access.keptUntil()));
   }
 
   /** Whether some of the uses may be in the filter's time range. */
@@ -60,12 +62,12 @@ public record SecretUseSummary(IndexedRecord newestRecord, long count, long firs
     return new SecretUseSummary(
         other.newestRecord.position().time() > newestRecord.position().time() ? other.newestRecord : newestRecord,
         count + other.count,
-        Math.min(firstTime, other.firstTime), byPresenter);
+        Math.min(firstTime, other.firstTime), byPresenter, Math.max(keptUntil, other.keptUntil));
   }
 
   /** Without this many older uses, which were removed up to a time. */
   public SecretUseSummary without(long removed, long removedUntil) {
     return new SecretUseSummary(newestRecord, Math.max(1, count - removed),
-        Math.min(newestRecord.position().time(), Math.max(firstTime, removedUntil)), byPresenter);
+        Math.min(newestRecord.position().time(), Math.max(firstTime, removedUntil)), byPresenter, keptUntil);
   }
 }

@@ -58,7 +58,7 @@ public final class Summary {
     return new SummaryRow(kind, newest.position().sequence(), AuditEnvelope.encrypt(keys, key,
         SummaryValue.newBuilder().setRecord(wrap(newest.access().encode())).setOrdinal(newest.position().ordinal())
             .setNode(newest.node()).setTargetTenant(newest.targetTenant()).setPolicyOwner(newest.policyOwner())
-            .setCount(total.count()).setFirstTime(total.firstTime()).setByPresenter(total.byPresenter()).build()
+            .setCount(total.count()).setFirstTime(total.firstTime()).setByPresenter(total.byPresenter()).setKeptUntil(total.keptUntil()).build()
             .toByteArray()));
   }
 
@@ -68,7 +68,7 @@ public final class Summary {
     return new SecretUseSummary(
         new IndexedRecord(new IndexedRecord.Position(access.lastTime(), row.sequence(), value.getOrdinal()),
             keys.tenant(), value.getNode(), access, value.getTargetTenant(), value.getPolicyOwner(), ""),
-        value.getCount(), value.getFirstTime(), value.getByPresenter());
+        value.getCount(), value.getFirstTime(), value.getByPresenter(), value.getKeptUntil());
   }
 
   List<SecretUseSummary> all(SummaryTable table) {

@@ -10,8 +10,9 @@ import java.nio.charset.StandardCharsets;
  * @param count number of responses
  * @param firstTime time of the first, nanoseconds since 1970
  * @param newestPosition position of the newest record
+ * @param keptUntil when the last offline copy that the records declare ends; 0 for none, and then absent from the row
  */
-record Totals(long count, long firstTime, IndexedRecord.Position newestPosition) {
+record Totals(long count, long firstTime, IndexedRecord.Position newestPosition, long keptUntil) {
 
   /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}, then {@code u64 presenter} for a presenter's. */
   static final byte USES_TABLE = 'u';
@@ -79,18 +80,21 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
 
   static Totals decode(byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(row);
-    return new Totals(in.getLong(), in.getLong(), new IndexedRecord.Position(in.getLong(), in.getLong(), in.getInt()));
+    return new Totals(in.getLong(), in.getLong(), new IndexedRecord.Position(in.getLong(), in.getLong(), in.getInt()),
+        in.hasRemaining() ? in.getLong() : 0);
   }
 
   byte[] encode() {
-    return ByteBuffer.allocate(BYTES).putLong(count).putLong(firstTime).putLong(newestPosition.time())
+    ByteBuffer row = ByteBuffer.allocate(keptUntil == 0 ? BYTES : BYTES + 8).putLong(count).putLong(firstTime).putLong(newestPosition.time())
         .putLong(newestPosition.sequence())
-        .putInt(newestPosition.ordinal()).array();
+        .putInt(newestPosition.ordinal());
+    return (keptUntil == 0 ? row : row.putLong(keptUntil)).array();
   }
 
   Totals plus(Totals other) {
     return new Totals(count + other.count, Math.min(firstTime, other.firstTime),
-        other.newestPosition.time() >= newestPosition.time() ? other.newestPosition : newestPosition);
+        other.newestPosition.time() >= newestPosition.time() ? other.newestPosition : newestPosition,
+        Math.max(keptUntil, other.keptUntil));
   }
 
   /**
@@ -101,6 +105,6 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
   Totals without(Totals removed, long removedUntil) {
     return new Totals(Math.max(1, count - removed.count),
         Math.min(newestPosition.time(), Math.max(firstTime, removedUntil)),
-        newestPosition);
+        newestPosition, keptUntil);
   }
 }

@@ -37,7 +37,7 @@ class IndexPurgerTest {
       rows.write(List.of(new Row(RecordBlock.key(position(1)), valueOf(ERASED)),
           new Row(RecordBlock.key(position(2)), valueOf(KEPT))));
       rows.write(IntStream.rangeClosed(1, 3)
-          .mapToObj(i -> new Row(key(Totals.USES_TABLE, i), new Totals(1, 0, position(i)).encode())).toList());
+          .mapToObj(i -> new Row(key(Totals.USES_TABLE, i), new Totals(1, 0, position(i), 0).encode())).toList());
 
       erase(rows);
 
@@ -47,7 +47,7 @@ class IndexPurgerTest {
 
   private static void erase(IndexDatabase rows) {
     // The purger searches the tables only for a tenant that has an identity row.
-    rows.write(List.of(new Row(Totals.identityKey(ERASED, 1), new Totals(1, 0, position(1)).encode())));
+    rows.write(List.of(new Row(Totals.identityKey(ERASED, 1), new Totals(1, 0, position(1), 0).encode())));
     new IndexPurger(rows).eraseTenant(ERASED);
   }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Conversions for log time, the timestamp of event log entries: nanoseconds since 1970-01-01T00:00:00Z. */
 public final class Clocks {
@@ -38,5 +39,10 @@ public final class Clocks {
 
   public static Instant instant(long nanos) {
     return Instant.ofEpochSecond(0, nanos);
+  }
+
+  /** For a time in which 0 stands for none. */
+  public static @Nullable Instant instantOrNull(long nanos) {
+    return nanos == 0 ? null : instant(nanos);
   }
 }

@@ -41,7 +41,7 @@ final class ActivitySearch {
     /** Adds who did it, when and how often. */
     Finding describe(Finding finding) {
       return finding.addOrigin(trail.origin()).addOperation(operation.auditName()).addUses(uses.firstTime(), lastTime(),
-          uses.count(), access().actor());
+          uses.count(), access().actor()).addOfflineCopy(uses.keptUntil());
     }
 
     /** A row of the summary can go on after the trail has ended. */
@@ -116,7 +116,9 @@ final class ActivitySearch {
     // Only the first of a day's creations has a permanent entry.
     long last = record.position().time()
         + (record.recordKind().equals(RecordKind.SECRET_ID_CREATOR.label()) ? SecretIdCreation.PERIOD.toNanos() : 0);
-    if (operation == null || !record.isServed() || !trail.overlaps(uses.firstTime(), last)) {
+    // Whoever took over the subject's machine has its offline copies. A credential that it found elsewhere brings none.
+    long heldUntil = trail.isDirect() ? Math.max(last, uses.keptUntil()) : last;
+    if (operation == null || !record.isServed() || !trail.overlaps(uses.firstTime(), heldUntil)) {
       return;
     }
     Activity activity = new Activity(trail, operation, uses);

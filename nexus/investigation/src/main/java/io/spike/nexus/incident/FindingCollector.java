@@ -55,7 +55,10 @@ final class FindingCollector {
   }
 
   void add(Activity activity) {
-    addCredentialUse(activity);
+    // An offline copy from before the period is no use of a credential in it.
+    if (activity.uses().keptUntil() == 0 || activity.lastTime() >= activity.trail().since()) {
+      addCredentialUse(activity);
+    }
     Runnable collect = switch (Exposure.of(activity.operation())) {
       case NOTHING -> () -> {};
       case VALUES -> () -> usesByPath.computeIfAbsent(activity.access().path(), _ -> new ArrayList<>()).add(activity);

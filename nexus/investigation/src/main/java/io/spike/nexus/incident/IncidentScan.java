@@ -7,14 +7,17 @@ import io.spike.api.IncidentItem;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.IncidentChange;
 import io.spike.store.incident.IncidentChange.Opening;
 import io.spike.store.index.IndexReader;
 import io.spike.store.projection.DecryptedDescriptor;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -126,6 +129,7 @@ final class IncidentScan {
 
   private static List<String> notes(ScanContext scan, ScanRows rows, Depth depth) {
     List<String> notes = new ArrayList<>(rows.notes());
+    describeOfflineCopies(scan).ifPresent(notes::add);
     if (depth == Depth.COMPLETE && scan.incident().isClosed()
         && scan.opening().type() != IncidentChange.SubjectType.VALUE) {
       findSuccessor(scan).ifPresent(id -> notes.add("this incident covers the time until its closing; incident " + id
@@ -146,6 +150,18 @@ final class IncidentScan {
           + " 'spike incident open WHO --dry-run' or 'spike audit who-read'");
     }
     return notes;
+  }
+
+  /** A to-do list shows credentials in place of their secrets, so the items' details are not enough. */
+  private static Optional<String> describeOfflineCopies(ScanContext scan) {
+    LongSummaryStatistics ends = scan.incident().items(Finding.Kind.SECRET).stream()
+        .mapToLong(item -> item.finding.keptUntil()).filter(until -> until > scan.now()).summaryStatistics();
+    return ends.getCount() == 0
+        ? Optional.empty()
+        : Optional.of("the subject keeps an offline copy of " + ends.getCount()
+            + (ends.getCount() == 1 ? " secret" : " secrets") + " until "
+            + Clocks.instant(ends.getMax()).truncatedTo(ChronoUnit.SECONDS)
+            + "; a block, a revocation or a rotation does not remove it from a machine that does not reach the cluster");
   }
 
   private static Optional<IncidentId> findSuccessor(ScanContext scan) {

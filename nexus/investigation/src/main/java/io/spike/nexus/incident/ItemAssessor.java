@@ -7,11 +7,9 @@ import io.spike.nexus.log.Clocks;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Compares items with today's state: records evidence, and reopens those whose resolution no longer holds. Not thread-safe. */
 final class ItemAssessor {
@@ -136,7 +134,7 @@ final class ItemAssessor {
         // The advice after the first semicolon is outdated once it is resolved.
         resolution == null ? status.detail() : status.detail().split("; ", 2)[0], commands,
         origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
-        finding.actor(), finding.count(), instant(finding.first()), instant(finding.last()), status.version(),
+        finding.actor(), finding.count(), Clocks.instantOrNull(finding.first()), Clocks.instantOrNull(finding.last()), status.version(),
         status.keys(), basis, resolution, List.of(), false,
         state == State.EXPOSED ? status.validAccessors() : List.of());
   }
@@ -148,9 +146,5 @@ final class ItemAssessor {
     }
     IncidentEvent entry = names.event(evidence.entry());
     return new IncidentEvent(entry.actor(), entry.login(), entry.time(), evidence.text(), entry.position());
-  }
-
-  private static @Nullable Instant instant(long nanos) {
-    return nanos == 0 ? null : Clocks.instant(nanos);
   }
 }

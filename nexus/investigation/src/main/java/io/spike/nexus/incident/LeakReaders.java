@@ -27,7 +27,8 @@ record LeakReaders(ScanContext scan, LeakedText text) {
         .collect(Collectors.toMap(SecretUseSummary::identity, use -> use, SecretUseSummary::plus)).entrySet().stream()
         .map(each -> new LeakMatch.Reader(each.getKey(), each.getValue().count(),
             Clocks.instant(each.getValue().firstTime()),
-            Clocks.instant(each.getValue().newestRecord().position().time())))
+            Clocks.instant(each.getValue().newestRecord().position().time()),
+            Clocks.instantOrNull(each.getValue().keptUntil())))
         .sorted(Comparator.comparing(LeakMatch.Reader::last).reversed().thenComparing(LeakMatch.Reader::actor))
         .toList();
   }

@@ -4,10 +4,12 @@ import io.spike.api.IncidentItem.State;
 import io.spike.api.SecretType;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.inspect.exposure.ExposedValues;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.SecretState;
 import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
+import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -39,7 +41,7 @@ final class SecretStatus {
     NavigableSet<Long> known = item.finding.entries();
     String path = names.fullPath(known.first());
     List<ExposedValues.Status> found = known.stream().map(scan.values()::statusOf).toList();
-    String detail = origin(item) + " " + versions(known);
+    String detail = origin(item) + " " + versions(known) + offlineCopy(item);
     if (found.stream().anyMatch(SecretStatus::isServed)) {
       return served(path, detail, found);
     }
@@ -223,6 +225,14 @@ final class SecretStatus {
     return scan.actorName(item) + (operations.contains(Operation.SECRET_GET.auditName())
         ? " read"
         : operations.contains(Operation.TENANT_EXPORT.auditName()) ? " exported" : " wrote");
+  }
+
+  private String offlineCopy(Item item) {
+    long until = item.finding.keptUntil();
+    return until == 0
+        ? ""
+        : (until > scan.now() ? " and keeps" : " and kept") + " an offline copy until "
+            + Clocks.instant(until).truncatedTo(ChronoUnit.SECONDS);
   }
 
   private String versions(NavigableSet<Long> entries) {

@@ -43,6 +43,6 @@ record UnacceptedKeys(long version, List<String> keys) {
         : Optional.of(new SecretUse(use.path(), use.actor(), use.read(), use.exported(), use.version(), use.count(),
             use.first(), use.last(), use.policy(), use.grant(), use.state(), use.allowed(),
             new SecretUse.Carried(version, keys.size(), keys, false), use.tokenOf(), use.source(), use.incident(),
-            use.login()));
+            use.login(), use.keptUntil()));
   }
 }

@@ -272,7 +272,7 @@ final class ExposurePage {
         callerOf(use).filter(caller -> mayRead(caller.principal(),
             isTenantExport(use) ? TenantRestore.representativePath(path) : path)).isPresent(),
         reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()), "",
-        loginOf(use));
+        loginOf(use), Clocks.instantOrNull(use.keptUntil()));
   }
 
   /** The state is always current, because no change in the cluster takes a plaintext back. */
@@ -284,7 +284,7 @@ final class ExposurePage {
         Clocks.instant(use.newestRecord().position().time()), newest.policy(),
         policyFinder.findPolicy(use.newestRecord()).map(this::position).orElse(NO_POSITION), State.CURRENT,
         callerOf(use).filter(caller -> possibleAccess.isGranted(caller.principal(), repeated)).isPresent(), null,
-        use.tokenOwner(), null, "", loginOf(use));
+        use.tokenOwner(), null, "", loginOf(use), null);
   }
 
   private static String loginOf(SecretUseSummary use) {

@@ -75,7 +75,7 @@ public final class RotationHolderReport {
                 && each.getValue().test(version(use)) && mayRead(access, use, read))
             .limit(MAX_HOLDERS - holders.size())
             .forEach(use -> holders.add(new RotationHoldersResponse.Holder(use.identity(), version(use),
-                Clocks.instant(time(use)), read.equals(path) ? "" : read)));
+                Clocks.instant(time(use)), read.equals(path) ? "" : read, Clocks.instantOrNull(use.keptUntil()))));
         isIncomplete |= !trail.gapsInUses(AuditFilter.SUCCESSFUL.inTenant(tenant).onPath(read).withOperation("secret")
             .since(credentials.stored().rotatedAt()), indexReader).isEmpty();
       }

@@ -301,7 +301,7 @@ public final class AuditTrail {
         record.position().ordinal(), Clocks.instant(access.time()), Clocks.instant(access.lastTime()), access.count(),
         tenant(record), access.actor(), access.operation(), access.path(), access.version(),
         access.policy(), access.outcome(), record.node(), access.request(), access.address(), access.presenter(),
-        access.login(), record.recordKind());
+        access.login(), record.recordKind(), Clocks.instantOrNull(access.keptUntil()));
   }
 
   private String tenant(IndexedRecord record) {

@@ -23,6 +23,7 @@ import io.spike.store.merkle.TreeHash;
 import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyEvent;
+import io.spike.store.proto.Descriptor;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
 import io.spike.store.segment.AccessBatch;
@@ -168,7 +169,7 @@ final class EntryDescriber {
   private static LogEntry.Access access(long number, AccessRecord record) {
     return new LogEntry.Access(number, Clocks.instant(record.time()), record.actor(), record.operation(),
         record.path(), record.policy(), record.address(), record.request(), record.outcome(),
-        record.version(), record.count(), record.presenter(), record.login());
+        record.version(), record.count(), record.presenter(), record.login(), Clocks.instantOrNull(record.keptUntil()));
   }
 
   private static String hex(BlindedName name) {
