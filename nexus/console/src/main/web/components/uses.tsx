@@ -18,7 +18,7 @@ export function valueNote({ carried, version, tokenOf, source }: Use): string {
   return `${token}Still in version ${carried.version}: ${carried.keys?.join(", ") || count(carried.keyCount, "key")}`;
 }
 
-export function OfflineCopy({ until }: { until: string | undefined }) {
+export function OfflineCopy({ until }: { until: Use["keptUntil"] }) {
   return until ? (
     <div class="muted">
       Offline copy until <Time value={until} />

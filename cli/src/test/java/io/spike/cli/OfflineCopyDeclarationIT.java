@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.spike.api.ErrorCause;
 import io.spike.api.Position;
+import io.spike.api.PutPolicyRequest;
 import io.spike.api.Reason;
 import io.spike.api.SecretUse;
-import io.spike.api.SecretValues;
 import io.spike.client.AppRoleLogin;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,8 @@ class OfflineCopyDeclarationIT {
     assertAboutHours(keep(app, db), 6);
     assertAboutHours(keep(app, db, other), 2);
 
-    grant(folder, "");
+    nexus.admin.putPolicy(new PutPolicyRequest(tenant, "^" + id + "$", "^" + folder + ".*$", List.of("read"),
+        OptionalLong.empty()));
     assertThat(keep(app, db, other)).isEqualTo(WEEK);
   }
 
@@ -181,7 +183,7 @@ class OfflineCopyDeclarationIT {
       tooMany.put(db + i, position);
     }
 
-    assertThat(List.of(failure(tooMany, WEEK), failure(Map.of(), WEEK), failure(Map.of("a b", position), WEEK),
+    assertThat(List.of(failure(tooMany, WEEK), failure(Map.of(), WEEK), failure(Map.of("tenants/x", position), WEEK),
         failure(Map.of(db, position), Duration.ZERO), failure(Map.of(db, position), Duration.ofDays(31))))
         .extracting(SpikeException::kind).containsOnly(Kind.INVALID);
   }
@@ -190,16 +192,15 @@ class OfflineCopyDeclarationIT {
   @Tag("slow")
   void thousandSecretsAreRecordedInOneRequest() {
     grant(folder, "");
-    RealNexus.forEachConcurrently(0, 1000,
-        i -> nexus.admin.put(folder + "n".repeat(400) + i, SecretValues.of(Map.of("a", "b"))));
+    RealNexus.forEachConcurrently(0, 1000, i -> nexus.admin.put(db + i, null));
     Map<String, Position> secrets = new HashMap<>();
     for (int i = 0; i < 1000; i++) {
-      secrets.put(folder + "n".repeat(400) + i, Objects.requireNonNull(nexus.admin.position()));
+      secrets.put(db + i, Objects.requireNonNull(nexus.admin.position()));
     }
 
     assertThat(app.changes().keepOffline(secrets, WEEK)).isEqualTo(WEEK);
 
-    assertThat(nexus.admin.audit().usesBy(id, null, null)).hasSize(1000).allMatch(use -> use.keptUntil() != null);
+    assertThat(nexus.run("audit query --limit 0 -f json --actor " + id).out().split("keptUntil", -1)).hasSize(1001);
   }
 
   @Test

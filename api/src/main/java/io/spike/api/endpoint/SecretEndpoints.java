@@ -189,8 +189,8 @@ public final class SecretEndpoints {
       .read(Routes.WATCH_CACHE, CacheWatchRequest.class, CacheWatchLine.class, "watch").fromNearestNode();
 
   /**
-   * Declare that the caller keeps a copy of secrets for outages, and get how long it may: until the requested age, the
-   * first expiry of a secret, or the end of the caller's temporary access. Each secret is authorized and recorded as a read.
+   * Declare that the caller keeps a copy of secrets for outages. It may keep them until the requested age, the
+   * first expiry of a secret, or the end of its temporary access. Each secret is authorized and recorded as a read.
    * Returns 409 if one has changed since its position or is no longer readable, and 503 {@code upgrade-pending} below
    * feature level 8.
    */

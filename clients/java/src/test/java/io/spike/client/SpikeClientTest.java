@@ -11,6 +11,7 @@ import io.spike.api.Consistency;
 import io.spike.api.DecryptRequest;
 import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
+import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.ImportSecretRequest;
@@ -239,6 +240,18 @@ class SpikeClientTest {
     SpikeClient client = client(closedPort(), node.address()).with(CallOptions.DEFAULT.withRequestId("mine"));
     client.put("a", null);
     assertThat(node.requestIds()).containsExactly("mine");
+  }
+
+  @Test
+  @Tag("slow")
+  void operatorSealIsReportedAlthoughAnotherNodeMissedIt() throws IOException {
+    URI sealed = node(Reply.notReady(Reason.SEALED).with(Headers.CAUSE, ErrorCause.SEALED_BY_OPERATOR.wire())).address();
+    URI waiting = node(Reply.notReady(Reason.SEALED)).address();
+
+    for (URI[] addresses : new URI[][]{{sealed, waiting}, {waiting, sealed}}) {
+      assertThatThrownBy(() -> client(Duration.ofSeconds(1), addresses).list()).isInstanceOfSatisfying(
+          SpikeException.class, e -> assertThat(e.errorCause()).isEqualTo(ErrorCause.SEALED_BY_OPERATOR));
+    }
   }
 
   @ParameterizedTest

@@ -283,9 +283,11 @@ class RotatorIT extends DatabaseRotationCases {
     spike.allow("holder", app, "^" + path + "$", "read");
     SpikeClient holder = spike.clientOf(app);
     holder.readJson(path, 0).close();
+    holder.changes().keepOffline(Map.of(path, Objects.requireNonNull(holder.position())), Duration.ofDays(1));
     spike.rotate(path, false);
     spike.setRule(path, "held", 60);
-    Awaitility.await().until(() -> !spike.admin.rotations().holders(path).holders().isEmpty());
+    Awaitility.await().untilAsserted(() -> assertThat(spike.admin.rotations().holders(path).holders()).singleElement()
+        .satisfies(each -> assertThat(each.keptUntil()).isInTheFuture()));
     Rotation rotation = spike.status(path);
     Instant due = Objects.requireNonNull(rotation.dueAt());
 
