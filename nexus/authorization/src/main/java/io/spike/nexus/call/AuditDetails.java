@@ -1,7 +1,6 @@
 package io.spike.nexus.call;
 
 import io.spike.nexus.access.Permissions;
-import io.spike.store.proposal.Caller;
 import java.util.List;
 
 /**
@@ -19,8 +18,8 @@ public final class AuditDetails {
   private List<KeptSecret> keptSecrets = List.of();
   private long keptUntil;
 
-  /** One secret of an offline copy, with the read that was authorized for it. */
-  public record KeptSecret(Permissions read, Caller caller, long version) {}
+  /** One secret of an offline copy, with the role or policy that allows reading it. */
+  public record KeptSecret(Permissions read, String rule, long version) {}
 
   /**
    * Records the call as a read of each of these secrets.

@@ -17,7 +17,6 @@ import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
-import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
@@ -59,16 +58,16 @@ public final class OfflineCopies {
           + FeatureLevel.OFFLINE_COPIES + "; upgrade all nodes, and run 'spike operator upgrade status'");
     }
     // All paths first, so that a caller learns nothing about the others from a request that names a forbidden one.
-    Map<Permissions, Caller> reads = new LinkedHashMap<>();
+    Map<Permissions, String> rules = new LinkedHashMap<>();
     for (String path : secrets.keySet()) {
       Permissions read = call.permissions().forAccess(Operation.SECRET_GET, path);
-      reads.put(read, read.authorize(state));
+      rules.put(read, read.authorize(state).policy());
     }
     long now = metadata.now();
     long end = now + maxAge.toNanos();
     MetadataReader.Snapshot snapshot = metadata.latest();
     List<AuditDetails.KeptSecret> kept = new ArrayList<>();
-    for (Map.Entry<Permissions, Caller> each : reads.entrySet()) {
+    for (Map.Entry<Permissions, String> each : rules.entrySet()) {
       Permissions read = each.getKey();
       TenantPath path = TenantPath.parse(read.access().resource());
       Tenant tenant = store.tenants().number(path.tenant()).map(state.tenants()::get)

@@ -102,21 +102,26 @@ final class RequestContext {
 
   /** The access records for a response; none if the caller was denied or nothing was executed. */
   List<AccessEvent> accessEvents(HttpResponse response, Instant deadline) {
-    if (permissions == null || caller == null || response.reason() != null) {
+    Caller allowed = caller;
+    if (permissions == null || allowed == null || response.reason() != null) {
       return List.of();
     }
     boolean isServed = response.status() < MIN_ERROR_STATUS;
     AuditDetails details = call == null ? new AuditDetails() : call.audit();
     if (isServed && !details.keptSecrets().isEmpty()) {
       return details.keptSecrets().stream()
-          .map(kept -> new AccessEvent(kept.read(), kept.caller(), kept.read().access().resource(), id.value(),
+          .map(kept -> new AccessEvent(kept.read(), withRule(allowed, kept.rule()), kept.read().access().resource(), id.value(),
               startTime, "", kept.version(), "", details.keptUntil(), deadline))
           .toList();
     }
     return List.of(new AccessEvent(permissions,
-        new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject(),
+        withRule(allowed, rule()), subject(),
         id.value(), startTime, isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0,
         details.resultTenant(), 0, deadline));
+  }
+
+  private static Caller withRule(Caller caller, String rule) {
+    return new Caller(caller.spiffeId(), rule, caller.address(), caller.presenter(), caller.login());
   }
 
   private static String errorCode(HttpResponse response) {
