@@ -176,7 +176,8 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
     /** Without an offline copy. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
         String request, String outcome, long version, long count, String presenter, String login) {
-      this(number, time, actor, operation, path, policy, address, request, outcome, version, count, presenter, login, null);
+      this(number, time, actor, operation, path, policy, address, request, outcome, version, count, presenter, login,
+          null);
     }
 
     /** Without a login. */

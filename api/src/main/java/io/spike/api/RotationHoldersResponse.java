@@ -24,7 +24,8 @@ public record RotationHoldersResponse(List<Holder> holders, @OmitEmpty boolean i
    * @param keptUntil when the last offline copy that it declared of the version ends or ended; null for none
    */
   @Json
-  public record Holder(String actor, long version, Instant readAt, @OmitEmpty String path, @OmitEmpty @Nullable Instant keptUntil) {
+  public record Holder(String actor, long version, Instant readAt, @OmitEmpty String path,
+      @OmitEmpty @Nullable Instant keptUntil) {
     /** A reader without an offline copy. */
     public Holder(String actor, long version, Instant readAt, String path) {
       this(actor, version, readAt, path, null);

@@ -90,7 +90,9 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
     return new SecretUse(path, actor, read, exported, version, count + other.count,
         other.first.isBefore(first) ? other.first : first, newest.last, newest.policy, newest.grant, state, allowed,
         carried, tokenOf, source, incident, newest.login,
-        keptUntil == null || (other.keptUntil != null && other.keptUntil.isAfter(keptUntil)) ? other.keptUntil : keptUntil);
+        keptUntil == null || (other.keptUntil != null && other.keptUntil.isAfter(keptUntil))
+            ? other.keptUntil
+            : keptUntil);
   }
 
   /** Whether the values of a version are still served. */

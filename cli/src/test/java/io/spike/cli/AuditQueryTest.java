@@ -65,7 +65,7 @@ class AuditQueryTest {
         "{\"time\":\"2026-01-02T03:04:05Z\",\"operation\":\"secret get\",\"path\":\"tenants/acme/=x,y\",\"version\":3,\"count\":2,"
             + "\"outcome\":\"done\",\"actor\":\"spiffe://a/b\",\"policy\":\"policy p version 1\",\"position\":\"1.9\","
             + "\"last\":\"2026-01-02T03:04:06Z\",\"tenant\":\"acme\",\"node\":\"nexus-1\",\"request\":\"r\",\"address\":\"10.0.0.1\","
-            + "\"presenter\":\"\",\"login\":\"\",\"recordKind\":\"\"}\n",
+            + "\"presenter\":\"\",\"login\":\"\",\"recordKind\":\"\",\"keptUntil\":null}\n",
         "spike: showing the newest 1 records; use --limit 0 to show all\n"));
     assertThat(shell.run("audit query --limit 0 --csv").out()).startsWith("time,operation,").contains(
         "\r\n2026-01-02T03:04:05Z,secret get,\"tenants/acme/=x,y\",3,2,done,").hasLineCount(3);
@@ -79,10 +79,10 @@ class AuditQueryTest {
     assertThat(shell.run("audit query --login *").out()).contains("spiffe://a/b (login =idp:a,").hasLineCount(2)
         .doesNotContain("\u001b");
     assertThat(shell.run("audit query --login * --csv").out())
-        .contains(",presenter,login,recordKind\r\n", ",\"'=idp:a,")
+        .contains(",presenter,login,recordKind,keptUntil\r\n", ",\"'=idp:a,")
         .hasLineCount(2).doesNotContain("\u001b");
     assertThat(shell.run("audit query --login * -f json").out())
-        .endsWith("\"login\":\"=idp:a,\\u001b[2J\\nb\",\"recordKind\":\"\"}\n");
+        .endsWith("\"login\":\"=idp:a,\\u001b[2J\\nb\",\"recordKind\":\"\",\"keptUntil\":null}\n");
     assertThat(shell.run("why r").out()).contains("\n  logged in as idp:a").doesNotContain("\nb");
   }
 

@@ -160,8 +160,9 @@ class OfflineCopyDeclarationIT {
     for (String missing : List.of(folder + "missing", "tenants/no-such-tenant/db")) {
       assertThat(failure(Map.of(db, outdated, missing, outdated), WEEK)).hasMessage(forbidden.getMessage());
     }
-    await("the denial is indexed", () -> nexus.shell().run("audit query --outcome denied --path " + folder + "forbidden")
-        .out().contains("secret get"));
+    await("the denial is indexed",
+        () -> nexus.shell().run("audit query --outcome denied --path " + folder + "forbidden")
+            .out().contains("secret get"));
   }
 
   @Test
@@ -200,7 +201,8 @@ class OfflineCopyDeclarationIT {
 
     assertThat(app.changes().keepOffline(secrets, WEEK)).isEqualTo(WEEK);
 
-    assertThat(nexus.run("audit query --limit 0 -f json --actor " + id).out().split("keptUntil", -1)).hasSize(1001);
+    assertThat(nexus.run("audit query --limit 0 -f json --actor " + id).out().split("\"keptUntil\":\"", -1))
+        .hasSize(1001);
   }
 
   @Test
@@ -219,7 +221,7 @@ class OfflineCopyDeclarationIT {
     String copy = "offline copy until " + until.truncatedTo(ChronoUnit.SECONDS);
     assertThat(nexus.run("audit who-read " + db).out()).contains(copy);
     assertThat(nexus.run("audit query --path " + db).out()).contains(copy);
-    assertThat(nexus.run("audit query -f json --path " + db).out()).contains("keptUntil");
+    assertThat(nexus.run("audit query -f json --path " + db).out()).contains("\"keptUntil\":\"");
     assertThat(nexus.shell().run("incident open " + id + " --dry-run -f json").out())
         .contains("read version 1 and keeps an " + copy, "does not remove it");
     Shell leak = nexus.shell();

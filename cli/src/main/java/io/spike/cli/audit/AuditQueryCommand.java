@@ -193,7 +193,8 @@ public final class AuditQueryCommand extends ClusterVerb {
     return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count",
         "outcome",
         "actor",
-        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login", "recordKind", "keptUntil");
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login", "recordKind",
+        "keptUntil");
   }
 
   private static int printRecords(Audit audit, Console console, Format format, AuditQuery query, int limit)

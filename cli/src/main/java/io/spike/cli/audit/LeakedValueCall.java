@@ -100,6 +100,7 @@ record LeakedValueCall(LeakedValueRequest request, Console console, Format forma
     return new Fields().add("kind", match.kind()).add("name", match.name()).add("accessor", match.accessor())
         .add("version", match.version()).add("current", match.current()).add("keys", match.keys())
         .add("readers", match.readers().stream().map(reader -> new Fields().add("actor", reader.actor())
-            .add("count", reader.count()).add("first", reader.first()).add("last", reader.last()).add("keptUntil", reader.keptUntil())).toList());
+            .add("count", reader.count()).add("first", reader.first()).add("last", reader.last())
+            .add("keptUntil", reader.keptUntil())).toList());
   }
 }

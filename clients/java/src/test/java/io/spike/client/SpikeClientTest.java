@@ -245,7 +245,8 @@ class SpikeClientTest {
   @Test
   @Tag("slow")
   void operatorSealIsReportedAlthoughAnotherNodeMissedIt() throws IOException {
-    URI sealed = node(Reply.notReady(Reason.SEALED).with(Headers.CAUSE, ErrorCause.SEALED_BY_OPERATOR.wire())).address();
+    URI sealed = node(Reply.notReady(Reason.SEALED).with(Headers.CAUSE, ErrorCause.SEALED_BY_OPERATOR.wire()))
+        .address();
     URI waiting = node(Reply.notReady(Reason.SEALED)).address();
 
     for (URI[] addresses : new URI[][]{{sealed, waiting}, {waiting, sealed}}) {

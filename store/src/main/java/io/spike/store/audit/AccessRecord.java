@@ -30,7 +30,8 @@ public record AccessRecord(String actor, String operation, String path, String p
   /** A record without an offline copy. */
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
       long time, String outcome, long version, int count, long lastTime, String presenter, String login) {
-    this(actor, operation, path, policy, address, request, time, outcome, version, count, lastTime, presenter, login, 0);
+    this(actor, operation, path, policy, address, request, time, outcome, version, count, lastTime, presenter, login,
+        0);
   }
 
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,

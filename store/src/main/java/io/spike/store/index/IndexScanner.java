@@ -448,7 +448,8 @@ final class IndexScanner {
     for (UseRow row : found) {
       Optional.ofNullable(newest.get(row.totals.newestPosition())).or(() -> packed.apply(row.totals.newestPosition()))
           .ifPresent(record -> uses
-              .add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented, row.totals.keptUntil())));
+              .add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented,
+                  row.totals.keptUntil())));
     }
     return uses;
   }

@@ -58,7 +58,8 @@ public final class Summary {
     return new SummaryRow(kind, newest.position().sequence(), AuditEnvelope.encrypt(keys, key,
         SummaryValue.newBuilder().setRecord(wrap(newest.access().encode())).setOrdinal(newest.position().ordinal())
             .setNode(newest.node()).setTargetTenant(newest.targetTenant()).setPolicyOwner(newest.policyOwner())
-            .setCount(total.count()).setFirstTime(total.firstTime()).setByPresenter(total.byPresenter()).setKeptUntil(total.keptUntil()).build()
+            .setCount(total.count()).setFirstTime(total.firstTime()).setByPresenter(total.byPresenter())
+            .setKeptUntil(total.keptUntil()).build()
             .toByteArray()));
   }
 

@@ -85,7 +85,8 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition,
   }
 
   byte[] encode() {
-    ByteBuffer row = ByteBuffer.allocate(keptUntil == 0 ? BYTES : BYTES + 8).putLong(count).putLong(firstTime).putLong(newestPosition.time())
+    ByteBuffer row = ByteBuffer.allocate(keptUntil == 0 ? BYTES : BYTES + 8).putLong(count).putLong(firstTime)
+        .putLong(newestPosition.time())
         .putLong(newestPosition.sequence())
         .putInt(newestPosition.ordinal());
     return (keptUntil == 0 ? row : row.putLong(keptUntil)).array();

@@ -50,7 +50,8 @@ public final class AccessJournal implements Audit.AccessLog {
       records.add(appendToJournal(event));
     }
     for (PendingRecord record : records) {
-      if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.sealManager().isUnsealed()) {
+      if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining())
+          && store.sealManager().isUnsealed()) {
         task.awaitCommit(record, events.getFirst().deadline().plus(GRACE));
       }
     }

@@ -134,7 +134,8 @@ final class ItemAssessor {
         // The advice after the first semicolon is outdated once it is resolved.
         resolution == null ? status.detail() : status.detail().split("; ", 2)[0], commands,
         origin == Finding.DIRECT ? "" : Item.formatId(origin), state == State.EXPOSED && isObservable(item.kind()),
-        finding.actor(), finding.count(), Clocks.instantOrNull(finding.first()), Clocks.instantOrNull(finding.last()), status.version(),
+        finding.actor(), finding.count(), Clocks.instantOrNull(finding.first()), Clocks.instantOrNull(finding.last()),
+        status.version(),
         status.keys(), basis, resolution, List.of(), false,
         state == State.EXPOSED ? status.validAccessors() : List.of());
   }

@@ -110,7 +110,8 @@ final class RequestContext {
     AuditDetails details = call == null ? new AuditDetails() : call.audit();
     if (isServed && !details.keptSecrets().isEmpty()) {
       return details.keptSecrets().stream()
-          .map(kept -> new AccessEvent(kept.read(), withRule(allowed, kept.rule()), kept.read().access().resource(), id.value(),
+          .map(kept -> new AccessEvent(kept.read(), withRule(allowed, kept.rule()), kept.read().access().resource(),
+              id.value(),
               startTime, "", kept.version(), "", details.keptUntil(), deadline))
           .toList();
     }
