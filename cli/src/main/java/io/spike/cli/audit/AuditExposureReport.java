@@ -16,7 +16,6 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
-import io.spike.nexus.call.Call;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;

@@ -17,7 +17,6 @@ import io.spike.cli.output.Format;
 import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import io.spike.nexus.call.Call;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -21,7 +21,6 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import io.spike.nexus.call.Call;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.spike.store.index;
 
-import io.spike.api.Position;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;

@@ -23,7 +23,6 @@ import io.spike.store.merkle.TreeHash;
 import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyEvent;
-import io.spike.store.proto.Descriptor;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
 import io.spike.store.segment.AccessBatch;
