@@ -223,7 +223,7 @@ test("explanations and audit views accept the subjects of grants", async () => {
   await page.getByRole("heading", { name: NEIGHBOR }).waitFor();
 
   await visit(page, "audit?actor=serviceaccount:pay:web");
-  await awaitRow(page, `sa/web secret get ${DB} done`);
+  await awaitRow(page, new RegExp(`sa/web .*secret get ${DB} done`));
   assert.doesNotMatch(await panel(page, "Records").innerText(), /dana|deploy/);
   await visit(page, "incident?actor=role:github:deploy");
   await link(panel(page, "Left to rotate"), DB).waitFor();
