@@ -10,8 +10,6 @@ import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -60,15 +58,13 @@ class ApplicationsIT {
   @BeforeAll
   void createRole(@TempDir Path temporary) throws Exception {
     // Not the shared cluster, where the page's issuer would be visible to every tenant.
-    cluster = ProcessCluster.start(temporary.resolve("cluster"));
+    int second = ports.next();
+    int third = ports.next();
+    cluster = ProcessCluster.start(temporary.resolve("cluster"), "--set", "nexus-2:SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + second,
+        "--set", "nexus-3:SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + third);
     admin = cluster.environment();
     directory = temporary;
-    List<String> listeners = new ArrayList<>();
-    for (String node : cluster.processes().keySet().stream().filter(name -> name.startsWith("n")).toList()) {
-      listeners.add("https://localhost:"
-          + String.valueOf(cluster.environmentOf(node).get("SPIKE_NEXUS_VAULT_PORT")).replaceFirst(".*:", ""));
-    }
-    addresses = String.join(",", listeners);
+    addresses = admin.get("VAULT_ADDR") + ",https://localhost:" + second + ",https://localhost:" + third;
     Files.copy(Path.of(String.valueOf(admin.get("VAULT_CACERT"))), directory.resolve("ca.crt"));
     Script.run(directory, admin, 0, block("spike auth issuer create"));
   }

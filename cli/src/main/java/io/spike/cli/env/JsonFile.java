@@ -46,7 +46,7 @@ public final class JsonFile {
   /** Returns the object as UTF-8 text without whitespace, which the caller wipes. Otherwise like {@link #read}. */
   public static byte[] readObject(String name, Console console) throws CommandException {
     try (RawJson json = readJson(name, console)) {
-      if (KubernetesSecret.isManifest(json))
+      if (KubernetesSecret.isSecretOrList(json))
         throw CommandException.usage(name + ": is a Kubernetes manifest; for the keys of a Secret, "
             + FileFormat.JSON.advice() + ", or store the whole file with key=@FILE.");
       return json.bytes();

@@ -32,6 +32,10 @@ final class KubernetesSecret {
         || isSecret(fields) && (field(fields, DATA).isObject() || field(fields, STRING_DATA).isObject());
   }
 
+  static boolean isSecretOrList(RawJson document) {
+    return isManifest(document) && (isSecret(document.members()) || document.members().containsKey("items"));
+  }
+
   private static boolean isSecret(Map<String, RawJson> fields) {
     return field(fields, "kind").text().equals("Secret");
   }

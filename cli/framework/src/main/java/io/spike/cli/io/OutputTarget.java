@@ -12,6 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutputTarget extends OutputStream {
 
   private enum Content {
-    VALUES, EXPORT, PRIVATE
+    VALUES, TOGETHER, EXPORT, PRIVATE
   }
 
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
@@ -85,9 +86,9 @@ public final class OutputTarget extends OutputStream {
     write(Map.of(name, bytes), console, Content.PRIVATE);
   }
 
-  /** Writes several files, by name. None is replaced until all are on disk; they are then renamed in the map's order. */
+  /** Writes several regular files, by name. None is replaced until all are on disk; they are then renamed in the map's order. */
   public static void writeTogether(Map<String, byte[]> files, Console console) throws CommandException {
-    write(files, console, Content.VALUES);
+    write(files, console, Content.TOGETHER);
   }
 
   private static void write(Map<String, byte[]> files, Console console, Content content) throws CommandException {
@@ -155,7 +156,7 @@ public final class OutputTarget extends OutputStream {
       if (temporary != null) {
         ShardFileGuard.requireReplaceable(file, temporary);
         if (access != null)
-          access.applyTo(temporary);
+          access.applyTo(FileAccess.pin(temporary));
         channel.force(true);
       }
       channel.close();
@@ -177,8 +178,8 @@ public final class OutputTarget extends OutputStream {
     if (temporary != null && file != null)
       syncDirectoryOf(file);
     if (access != null && access.isOpenToEveryone())
-      console.notice("the file '%s' was open to everyone; now only its owner and group have access (mode %03o)"
-          .formatted(name, access.keptMode()));
+      console.notice("the file '%s' was open to everyone; now only its owner%s access (mode %03o)"
+          .formatted(name, access.grantsGroupAccess() ? " and group have" : " has", access.keptMode()));
   }
 
   static void syncDirectoryOf(Path file) {
@@ -193,10 +194,15 @@ public final class OutputTarget extends OutputStream {
     if (channel != null)
       return channel;
     file = console.directory().resolve(name);
+    boolean isLink = Files.isSymbolicLink(file);
     FileAccess.requireTrustedLink(file);
     // Write directly to a device or pipe.
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      channel = FileChannel.open(FileAccess.of(file).file(), StandardOpenOption.WRITE);
+      if (content == Content.TOGETHER)
+        throw new IOException("it is not a regular file");
+      // It may have become a link since the check.
+      channel = FileChannel.open(FileAccess.of(file).file(),
+          isLink ? Set.of(StandardOpenOption.WRITE) : Set.of(StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
       return channel;
     }
     file = followLinks(file);

@@ -25,9 +25,9 @@ final class PosixAcl {
 
   private static final MethodHandle GET = function("lgetxattr",
       FunctionDescriptor.of(JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG));
-  private static final MethodHandle SET = function("lsetxattr",
+  private static final MethodHandle SET = function("setxattr",
       FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT));
-  private static final MethodHandle REMOVE = function("lremovexattr", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+  private static final MethodHandle REMOVE = function("removexattr", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
 
   private PosixAcl() {}
 

@@ -113,6 +113,12 @@ class OutputTargetTest {
     assertThat(Files.readAttributes(file, "unix:uid,gid")).isEqualTo(Map.of("uid", 4001, "gid", 4002));
     Files.setAttribute(directory, "unix:mode", 01777);
     assertThatThrownBy(() -> write("out")).hasMessageContaining("belongs to another user");
+    Files.setAttribute(directory, "unix:mode", 0775);
+    assertThatThrownBy(() -> write("out")).hasMessageContaining("belongs to another user");
+
+    Files.setAttribute(Files.createDirectory(directory.resolve("planted")), "unix:uid", 4001);
+    Files.setAttribute(existing("planted/out", "600"), "unix:uid", 4001);
+    assertThatThrownBy(() -> write("planted/out")).hasMessageContaining("planted belongs to another user");
   }
 
   @Test
