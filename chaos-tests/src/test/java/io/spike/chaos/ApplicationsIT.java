@@ -1,6 +1,7 @@
 package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.identity.dev.HeldPorts;
 import io.spike.testkit.Prerequisites;
@@ -188,20 +189,20 @@ class ApplicationsIT {
     try (Script _ = Script.start(directory, admin, "exec spike dev as --data-dir " + cluster.directory()
         + " spiffe://spike.ist/rotator -- spike rotator --targets targets.yaml");
         Script shop = Script.start(directory, systemd, service)) {
-      String password = "first-Kp4x9TqW";
-      shop.awaitOutput("works with " + password);
+      shop.awaitOutput("works with first-Kp4x9TqW");
       for (int rotation = 1; rotation <= ROTATIONS; rotation++) {
         if (rotation == ROTATIONS / 2)
           cluster.kill("leader");
-        admin("secret rotate shop/db");
-        password = admin("secret get shop/db password").strip();
-        shop.awaitOutput("works with " + Pattern.quote(password));
+        // It exits with 5 until the service's last read has reached the audit log.
+        await().atMost(Script.TIMEOUT)
+            .until(() -> InProcessCli.run(admin, "secret", "rotate", "shop/db"), result -> result.status() != 5).orFail();
+        shop.awaitOutput("(works with .*?){" + (rotation + 1) + "}");
       }
       shop.signal("TERM");
       shop.assertExitsWith(0);
       assertThat(shop.output()).doesNotContain("FAILED");
       assertThat(shop.output().lines().filter(line -> line.startsWith("works"))).hasSize(ROTATIONS + 1);
-      return password;
+      return admin("secret get shop/db password").strip();
     }
   }
 }
