@@ -61,7 +61,8 @@ class ApplicationsIT {
     // Not the shared cluster, where the page's issuer would be visible to every tenant.
     int second = ports.next();
     int third = ports.next();
-    cluster = ProcessCluster.start(temporary.resolve("cluster"), "--set", "nexus-2:SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + second,
+    cluster = ProcessCluster.start(temporary.resolve("cluster"), "--set",
+        "nexus-2:SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + second,
         "--set", "nexus-3:SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + third);
     admin = cluster.environment();
     directory = temporary;
@@ -140,7 +141,8 @@ class ApplicationsIT {
     Prerequisites.requireCommand("Vault", "vault", "version");
     admin("secret put shop/db password=for-agent");
     Files.writeString(directory.resolve("role-id"), "shop");
-    Files.writeString(directory.resolve("agent.hcl"), block("auto_auth").replace(addresses, addresses.split(",", -1)[0]));
+    Files.writeString(directory.resolve("agent.hcl"),
+        block("auto_auth").replace(addresses, addresses.split(",", -1)[0]));
     Script.run(directory, Map.of("no_proxy", "localhost"), 0, "exec vault agent -config=agent.hcl -exit-after-auth");
     assertThat(directory.resolve("password")).hasContent("for-agent");
   }
@@ -179,8 +181,9 @@ class ApplicationsIT {
 
   /** Returns the last password. */
   private String rotateUnderLoad(String port, Map<String, String> systemd, String service) throws Exception {
-    Files.writeString(directory.resolve("targets.yaml"), "targets: {db: {kind: postgresql, url: 'jdbc:postgresql://127.0.0.1:"
-        + port + "/shop', admin: db/admin, secrets: {shop/db: [shop_a, shop_b]}}}");
+    Files.writeString(directory.resolve("targets.yaml"),
+        "targets: {db: {kind: postgresql, url: 'jdbc:postgresql://127.0.0.1:"
+            + port + "/shop', admin: db/admin, secrets: {shop/db: [shop_a, shop_b]}}}");
     admin("secret put db/admin username=rotator password=admin-Zr7m2VcN");
     admin("secret put shop/db username=shop_a password=first-Kp4x9TqW");
     admin("access grant spiffe://spike.ist/rotator shop/ --as rotator");
@@ -195,7 +198,8 @@ class ApplicationsIT {
           cluster.kill("leader");
         // It exits with 5 until the service's last read has reached the audit log.
         await().atMost(Script.TIMEOUT)
-            .until(() -> InProcessCli.run(admin, "secret", "rotate", "shop/db"), result -> result.status() != 5).orFail();
+            .until(() -> InProcessCli.run(admin, "secret", "rotate", "shop/db"), result -> result.status() != 5)
+            .orFail();
         shop.awaitOutput("(works with .*?){" + (rotation + 1) + "}");
       }
       shop.signal("TERM");

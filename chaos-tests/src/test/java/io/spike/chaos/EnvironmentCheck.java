@@ -63,6 +63,7 @@ final class EnvironmentCheck {
     Map<String, String> expected = new HashMap<>(variables);
     expected.put(key.getKey(), key.getValue());
     assertThat(programsEnvironment(variables, launcher, "run", path)).containsExactlyInAnyOrderEntriesOf(expected);
-    assertThat(programsEnvironment(variables, launcher, "run", "--watch", path)).containsExactlyInAnyOrderEntriesOf(expected);
+    assertThat(programsEnvironment(variables, launcher, "run", "--watch", path))
+        .containsExactlyInAnyOrderEntriesOf(expected);
   }
 }

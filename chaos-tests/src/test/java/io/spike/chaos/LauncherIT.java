@@ -93,7 +93,8 @@ class LauncherIT {
 
   /** Makes a checkout whose distribution lacks only the mark of a finished build, and returns its launcher. */
   private static Path copyUnbuilt(Path checkout) throws IOException {
-    for (String file : List.of("spike", "scripts/find-java.sh", DIST + "/java", DIST + "/lean.flags", DIST + "/resident.flags",
+    for (String file : List.of("spike", "scripts/find-java.sh", DIST + "/java", DIST + "/lean.flags",
+        DIST + "/resident.flags",
         DIST + "/lean.classpath", DIST + "/admin.commands")) {
       Files.createDirectories(checkout.resolve(file).getParent());
       Files.copy(Spike.root().resolve(file), checkout.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);

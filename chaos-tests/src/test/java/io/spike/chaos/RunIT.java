@@ -82,7 +82,8 @@ class RunIT {
   }
 
   private String admin(String command) {
-    return InProcessCli.run(cluster.environment(), command.replace("APP", String.valueOf(name)).split(" ")).orFail().out();
+    return InProcessCli.run(cluster.environment(), command.replace("APP", String.valueOf(name)).split(" ")).orFail()
+        .out();
   }
 
   private String inOwnFolder(String script) {
@@ -117,7 +118,8 @@ class RunIT {
 
   @Test
   void privateFilesAreRemovedAfterExitAndAfterKill() throws Exception {
-    String command = RUN + "--file pw=APP/db:password -- sh -c 'echo $SPIKE_FILES; stat -c %a $SPIKE_FILES $0; cat $0; ";
+    String command = RUN
+        + "--file pw=APP/db:password -- sh -c 'echo $SPIKE_FILES; stat -c %a $SPIKE_FILES $0; cat $0; ";
     Path abandoned;
     try (Script killed = start(command + "sleep 600' {files}/pw")) {
       killed.awaitOutput("\n700\n600\nfirst");
@@ -142,7 +144,8 @@ class RunIT {
       for (int n = 1; n <= 100; n++) {
         for (String secret : List.of("/a", "/b")) {
           writer.spike().put(name + secret, SecretValues.of(Map.of("n", "" + n)));
-          int[] seen = Stream.of(Files.readString(directory.resolve("both")).split(" ")).mapToInt(Integer::parseInt).toArray();
+          int[] seen = Stream.of(Files.readString(directory.resolve("both")).split(" ")).mapToInt(Integer::parseInt)
+              .toArray();
           assertThat(seen[0] - seen[1]).as(watcher.output()).isBetween(0, 1);
         }
       }
@@ -161,7 +164,8 @@ class RunIT {
 
       admin("secret put APP/api token=new LD_PRELOAD=evil.so");
       app.awaitOutput("keeping the last values: .* would set LD_PRELOAD");
-      admin("secret put APP/api" + IntStream.range(0, 8).mapToObj(n -> " k" + n + "=" + "x".repeat(100_000)).collect(Collectors.joining()));
+      admin("secret put APP/api"
+          + IntStream.range(0, 8).mapToObj(n -> " k" + n + "=" + "x".repeat(100_000)).collect(Collectors.joining()));
       app.awaitOutput("keeping the last values: the variables exceed the limit");
       admin("secret delete APP/api");
       app.awaitOutput("LD_PRELOAD.*has first \\.");
@@ -192,7 +196,8 @@ class RunIT {
 
   @Test
   void programWithoutHandlerIsStartedAgain() throws Exception {
-    try (Script app = start(RUN + "--watch --signal USR1 --file ./pw=APP/db:password -- sh -c 'cat pw; " + IDLE + "'")) {
+    try (
+        Script app = start(RUN + "--watch --signal USR1 --file ./pw=APP/db:password -- sh -c 'cat pw; " + IDLE + "'")) {
       app.awaitOutput("first");
       admin("secret put APP/db password=second");
       app.awaitOutput("did not handle SIGUSR1.*second");
@@ -222,8 +227,9 @@ class RunIT {
 
   @Test
   void signalsAndExitStatusPassThrough() throws Exception {
-    try (Script app = start(RUN + "--watch APP/db -- sh -c 'for s in HUP INT QUIT USR1 USR2 WINCH; do trap \"echo got $s\" $s; "
-        + "done; echo started; " + IDLE + "'")) {
+    try (Script app = start(
+        RUN + "--watch APP/db -- sh -c 'for s in HUP INT QUIT USR1 USR2 WINCH; do trap \"echo got $s\" $s; "
+            + "done; echo started; " + IDLE + "'")) {
       app.awaitOutput("started");
       for (String signal : List.of("HUP", "QUIT", "USR1", "USR2", "WINCH")) {
         app.signal(signal);
@@ -237,7 +243,8 @@ class RunIT {
 
   @Test
   void processOneReapsOrphansAndStops() throws Exception {
-    Prerequisites.requireCommand("the permission to create a PID namespace", "unshare", "--pid", "--fork", "--mount-proc", "true");
+    Prerequisites.requireCommand("the permission to create a PID namespace", "unshare", "--pid", "--fork",
+        "--mount-proc", "true");
     try (Script app = start(RUN.replace("exec ", "exec unshare --pid --fork --mount-proc ")
         + "--watch APP/db -- sh -c 'trap \"exit 7\" TERM; (sleep 0.1 & echo $! > orphan); "
         + "while [ -e /proc/$(cat orphan) ]; do sleep 0.05; done; echo reaped by $PPID; " + IDLE + "'")) {

@@ -38,7 +38,8 @@ class OfflineCopyDecisionTest {
         sender.equals("node") ? Headers.REQUEST_ID : "Server", "1", Headers.CAUSE, cause);
     shell.directory = directory;
 
-    String error = shell.run("run --timeout 2s --offline-file copy --offline-key key --file ./out=app/db:password").err();
+    String error = shell.run("run --timeout 2s --offline-file copy --offline-key key --file ./out=app/db:password")
+        .err();
 
     assertThat(Files.notExists(copy) ? "deleted" : error.contains("is damaged") ? "tried" : "kept").as(error)
         .isEqualTo(outcome);

@@ -75,7 +75,8 @@ public final class ProcessExec {
         int _ = (int) unsetenv.invokeExact(arena.allocateFrom(variable));
       }
       for (Map.Entry<String, String> variable : set.entrySet()) {
-        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), arena.allocateFrom(variable.getValue()), 1);
+        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), arena.allocateFrom(variable.getValue()),
+            1);
       }
       for (int descriptor : openDescriptors()) {
         if (!inheritedDescriptors.contains(descriptor)) {
@@ -105,7 +106,8 @@ public final class ProcessExec {
   private static @Nullable String findInPath(String program) {
     return Stream.of(System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(":", -1))
         .map(directory -> Path.of(directory, program).toAbsolutePath())
-        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).map(Path::toString).findFirst().orElse(null);
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).map(Path::toString).findFirst()
+        .orElse(null);
   }
 
   private static Set<Integer> openDescriptors() {

@@ -108,7 +108,8 @@ final class Loader implements AutoCloseable {
       boolean isRejected = e.kind() == SpikeException.Kind.INVALID && e.isNodeAnswer();
       throw new LoadException(isRejected ? LoadException.Kind.DENIAL : LoadException.kindOf(e), Login.errorOf(e));
     } catch (CommandException e) {
-      throw new LoadException(e.exitCode() == ExitCode.DENIED ? LoadException.Kind.DENIAL : LoadException.Kind.OTHER, e);
+      throw new LoadException(e.exitCode() == ExitCode.DENIED ? LoadException.Kind.DENIAL : LoadException.Kind.OTHER,
+          e);
     }
   }
 

@@ -25,7 +25,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /** The encrypted file from which a program starts while no node can answer. */
@@ -57,7 +56,8 @@ final class OfflineCopy {
 
   static Command addTo(Command command) {
     return command
-        .with(Flag.value("FILE", "keep the values in this encrypted file, and start from it if no node can answer", FILE))
+        .with(
+            Flag.value("FILE", "keep the values in this encrypted file, and start from it if no node can answer", FILE))
         .with(Flag.value("FILE", "its key, of at least " + MIN_KEY_BYTES
             + " random bytes (default: the systemd credential " + CREDENTIAL + ")", KEY))
         .with(Flag.value("TIME", "how long the file is used after it was saved, at most 30d", MAX_AGE)

@@ -69,8 +69,9 @@ final class ProgramEnvironment {
     long bytes = variables.entrySet().stream()
         .mapToLong(each -> Utf8.encode(each.getKey() + "=" + each.getValue()).length + 1 + Long.BYTES).sum();
     if (bytes > MAX_BYTES)
-      throw CommandException.usage("the variables exceed the limit of " + MAX_BYTES + " bytes in total; deliver large values with "
-          + SelectionFlags.FILE + ".");
+      throw CommandException
+          .usage("the variables exceed the limit of " + MAX_BYTES + " bytes in total; deliver large values with "
+              + SelectionFlags.FILE + ".");
     // The JDK passes them in the locale's encoding.
     if (System.getProperty("sun.jnu.encoding", "").equalsIgnoreCase("UTF-8"))
       return;

@@ -128,7 +128,8 @@ public final class RunCommand implements Verb {
 
   private static Loader.Connection connection(ParsedArguments parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    CallOptions callOptions = ReadArguments.applyTo(parsed, ReadArguments.withReplayAsOf(options.callOptions(), console));
+    CallOptions callOptions = ReadArguments.applyTo(parsed,
+        ReadArguments.withReplayAsOf(options.callOptions(), console));
     Connector connector = LoginConnector.of(parsed, console.connector());
     // That connector logs in on first use, so a login fails in the same way as a read.
     boolean isLongRunning = parsed.has(Reaction.WATCH) || parsed.has(OfflineCopy.FILE);

@@ -199,7 +199,8 @@ final class SelectionFlags {
     for (String destination : files.keySet()) {
       if (!used.add(resolve(destination)))
         throw CommandException
-            .usage("the file '" + destination + "' is also named elsewhere in the command; choose another destination.");
+            .usage(
+                "the file '" + destination + "' is also named elsewhere in the command; choose another destination.");
     }
   }
 

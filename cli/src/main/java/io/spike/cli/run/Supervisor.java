@@ -134,7 +134,8 @@ final class Supervisor {
           return ExitCode.OK;
         }
         case Failed(Throwable cause) -> throw new IllegalStateException("watching the secrets failed", cause);
-        case Exited _,Signalled _ -> {}
+        case Exited _,Signalled _ -> {
+        }
       }
     }
   }
@@ -193,7 +194,8 @@ final class Supervisor {
       dueAt = interrupted + STOP_TIMEOUT.toNanos();
       return;
     }
-    console.notice("the " + (hasNewVariables ? "variables" : "files") + " have changed; restarting " + command.getFirst());
+    console
+        .notice("the " + (hasNewVariables ? "variables" : "files") + " have changed; restarting " + command.getFirst());
     ProcessTree.stop(running, STOP_TIMEOUT);
     if (isTerminating || !Objects.equals(interrupted, interruptedAt))
       return;

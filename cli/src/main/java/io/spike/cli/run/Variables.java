@@ -72,7 +72,8 @@ final class Variables {
       });
     }
     selection.variables().forEach((name, template) -> byName.put(name, new Assigned(template)));
-    selection.overrides().forEach((key, value) -> byName.compute(overriddenName(key), (_, earlier) -> new Overridden(value, earlier == null)));
+    selection.overrides().forEach(
+        (key, value) -> byName.compute(overriddenName(key), (_, earlier) -> new Overridden(value, earlier == null)));
   }
 
   private void addImported(KeyReference from, Selection.Import through) {
@@ -165,8 +166,9 @@ final class Variables {
 
   private String fill(Template template, @Nullable Container container) throws CommandException {
     if (++depth > MAX_DEPTH)
-      throw CommandException.usage((container == null ? "a template" : container.description) + " refers to itself, or through more than "
-          + MAX_DEPTH + " references; name the key that you mean as {{PATH:KEY|raw}}.");
+      throw CommandException
+          .usage((container == null ? "a template" : container.description) + " refers to itself, or through more than "
+              + MAX_DEPTH + " references; name the key that you mean as {{PATH:KEY|raw}}.");
     String text = template.render(name -> {
       String value = lookUp(name, container);
       filledCharacters += value.length();
@@ -183,7 +185,8 @@ final class Variables {
     if (reference == null) {
       for (String candidate : List.of(nameOf((container == null ? "" : container.prefix) + name), name, nameOf(name))) {
         Source source = byName.get(candidate);
-        boolean isHidden = container != null && container.isStored && source instanceof Overridden local && local.isLocalOnly;
+        boolean isHidden = container != null && container.isStored && source instanceof Overridden local
+            && local.isLocalOnly;
         if (source != null && !isHidden)
           return resolve(candidate);
       }

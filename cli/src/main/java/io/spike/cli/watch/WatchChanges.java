@@ -18,7 +18,6 @@ import io.spike.client.Changes.Include;
 import io.spike.client.SpikeException;
 import io.spike.client.SpikeException.Kind;
 import io.spike.client.Watch;
-import io.spike.nexus.call.Call;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
@@ -47,7 +46,8 @@ public final class WatchChanges extends ClusterVerb {
         "Secret values are never shown. Reconnects automatically if a node stops. Exits with 3 if you lose read",
         "access to everything being watched. To react to changes, use 'spike run --watch'.")
         .with(Flag.value("POSITION", "start after this log position, such as 1.42 (default: now)", FROM))
-        .with(Flag.value("EVENTS", "also report these events: metadata, expiry, or both separated by a comma", INCLUDE)));
+        .with(
+            Flag.value("EVENTS", "also report these events: metadata, expiry, or both separated by a comma", INCLUDE)));
   }
 
   @Override

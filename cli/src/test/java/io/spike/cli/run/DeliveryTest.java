@@ -44,9 +44,10 @@ class DeliveryTest {
 
   private Delivery render(String line) throws CommandException {
     PrintStream discard = new PrintStream(OutputStream.nullOutputStream());
-    Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), directory, false, (_, _) -> {
-      throw new AssertionError("nothing connects");
-    });
+    Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), directory, false,
+        (_, _) -> {
+          throw new AssertionError("nothing connects");
+        });
     ParsedArguments parsed = Parser.parse(new RunCommand().command(), line.split(" +"));
     Selection selection = SelectionFlags.parse(parsed.arguments(), parsed, console, null);
     Map<String, Map<String, String>> selected = new TreeMap<>(SECRETS);
@@ -105,6 +106,7 @@ class DeliveryTest {
   @Test
   void replacedVariablesAreReported() throws CommandException {
     assertThat(render("--env-names shop/db shop/mail").warnings()).containsExactly(
-        "PASSWORD from shop/mail overrides the value from shop/db", "USER from shop/db replaces the inherited variable");
+        "PASSWORD from shop/mail overrides the value from shop/db",
+        "USER from shop/db replaces the inherited variable");
   }
 }

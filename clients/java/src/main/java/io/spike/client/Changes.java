@@ -47,7 +47,8 @@ public final class Changes {
    */
   public Duration keepOffline(Map<String, Position> secrets, Duration maxAge) {
     return Duration.ofMillis(
-        client.call(SecretEndpoints.KEEP_OFFLINE, new OfflineCopyRequest(toWire(secrets), maxAge.toMillis())).keepMillis());
+        client.call(SecretEndpoints.KEEP_OFFLINE, new OfflineCopyRequest(toWire(secrets), maxAge.toMillis()))
+            .keepMillis());
   }
 
   /**
@@ -86,7 +87,8 @@ public final class Changes {
    * @param secrets their paths, each with the {@linkplain SpikeClient#callWithPosition position} at which it was read
    */
   public void watchSecrets(String id, Map<String, Position> secrets, Consumer<CacheWatchLine> listener) {
-    CacheWatchCall.run(caller, new CacheWatchRequest(id, CacheWatchRequest.MAX_INTERVAL_MILLIS, toWire(secrets)), () -> {},
+    CacheWatchCall.run(caller, new CacheWatchRequest(id, CacheWatchRequest.MAX_INTERVAL_MILLIS, toWire(secrets)),
+        () -> {},
         listener);
   }
 

@@ -173,7 +173,8 @@ class OutputTargetTest {
   }
 
   private Path existing(String name, String mode) throws IOException {
-    return Files.setAttribute(Files.writeString(directory.resolve(name), "old"), "unix:mode", Integer.parseInt(mode, 8));
+    return Files.setAttribute(Files.writeString(directory.resolve(name), "old"), "unix:mode",
+        Integer.parseInt(mode, 8));
   }
 
   private static String mode(Path file) throws IOException {
