@@ -23,6 +23,17 @@ class BenchmarkCommandsIT {
   }
 
   @Test
+  void agentBenchmarkComparesWithVaultAgent() throws InterruptedException {
+    Prerequisites.requireCommand("vault", "vault", "version");
+
+    Spike.Result result = bench("agent", "--times", "1", "--interval", "3").orFail();
+
+    String ratio = "Vault Agent / spike run: ";
+    assertThat(result.out()).containsSubsequence("start with 1 secret", ratio, "start with 200 secrets", ratio,
+        "from a change to the file", ratio, "resident memory", ratio, "anonymous memory", ratio);
+  }
+
+  @Test
   @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root can read a server's PSS")
   void idleBenchmarkComparesWithVault() throws InterruptedException {
     Prerequisites.requireCommand("vault", "vault", "version");

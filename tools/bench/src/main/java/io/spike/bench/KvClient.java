@@ -15,7 +15,8 @@ import javax.net.ssl.SSLContext;
 /** A Vault API client that spreads requests evenly over loopback ports, like a load balancer. Thread-safe. */
 final class KvClient implements KvCluster.Client {
 
-  private static final String SECRET_ID = UUID.randomUUID().toString();
+  /** Of the role that {@link #createKeyAndRole} creates. */
+  static final String SECRET_ID = UUID.randomUUID().toString();
   private static final String LOGIN_BODY = "{\"role_id\":\"bench\",\"secret_id\":\"" + SECRET_ID + "\"}";
 
   private final SSLContext tls;

@@ -19,7 +19,10 @@ record Measurement(double value, List<Double> rounds) {
 
   /** The median over the rounds of {@code series}. */
   static Measurement of(Series series, ToDoubleFunction<Round> measure) {
-    List<Double> rounds = series.rounds().stream().map(measure::applyAsDouble).toList();
+    return medianOf(series.rounds().stream().map(measure::applyAsDouble).toList());
+  }
+
+  static Measurement medianOf(List<Double> rounds) {
     return new Measurement(rounds.stream().sorted().toList().get((rounds.size() - 1) / 2), rounds);
   }
 

@@ -75,8 +75,17 @@ record ResourceUsage(Duration serverCpuTime, Duration clientCpuTime, long diskBy
 
   /** A process's resident bytes; 0 if it has exited. */
   static long residentBytes(ProcessHandle process) {
+    return statusBytes(process, "VmRSS:");
+  }
+
+  /** The resident bytes that no file backs, and that other processes cannot share; 0 if it has exited. */
+  static long anonymousBytes(ProcessHandle process) {
+    return statusBytes(process, "RssAnon:");
+  }
+
+  private static long statusBytes(ProcessHandle process, String field) {
     try (Stream<String> lines = Files.lines(procStatusFile(process))) {
-      return lines.filter(line -> line.startsWith("VmRSS:"))
+      return lines.filter(line -> line.startsWith(field))
           .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * BYTES_PER_KIB).findFirst().orElse(0);
     } catch (IOException | UncheckedIOException _) {
       return 0;

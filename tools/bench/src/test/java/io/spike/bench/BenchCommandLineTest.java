@@ -48,7 +48,8 @@ class BenchCommandLineTest {
 
   @ParameterizedTest
   @CsvSource({"vault --delay 2 --nodes 1, --delay", "vault --delay=-1, --delay",
-      "release, --baseline", "release --baseline /no/such/spike, --baseline", "restore --increments 0, --increments"})
+      "release, --baseline", "release --baseline /no/such/spike, --baseline", "restore --increments 0, --increments",
+      "agent --interval 0, --interval"})
   void comparisonsRejectInvalidFlagsBeforeStarting(String command, String offender) {
     StringWriter err = new StringWriter();
     assertThat(run(err, command.split(" "))).isEqualTo(1);
