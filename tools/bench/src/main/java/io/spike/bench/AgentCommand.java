@@ -30,7 +30,7 @@ final class AgentCommand extends BenchSubcommand {
   public Command command() {
     return Command.named("agent", "", "Compare 'spike run' with Vault Agent.",
         "Measures the start, the time until a change reaches a file, and the memory while watching. Requires Linux.")
-        .with(Flag.value("N", "number of timed starts of each program", "--times").withDefault(5))
+        .with(Flag.value("N", "number of timed starts of each program", "--times").withDefault(3))
         .with(Flag.value("N", "Vault Agent's polling interval in seconds, over which the changes are spread",
             "--interval").withDefault((int) VaultAgent.DEFAULT_INTERVAL.toSeconds()))
         .with(VaultProgram.flag());

@@ -30,6 +30,8 @@ record SecretFile(String name, int secrets) {
 
   /** Writes all secrets, and returns when the last write is acknowledged. */
   void store(KvClient client, String version) throws IOException {
+    // The server may have closed an idle connection.
+    client.disconnect();
     for (String key : keys()) {
       client.call("PUT", "/v1/secret/data/" + folder() + key,
           "{\"data\":{\"" + key + "\":\"" + value(key, version) + "\"}}");

@@ -31,8 +31,6 @@ final class WatchTrial {
     for (SecretFile file : FILES) {
       file.store(program.store(), "old");
     }
-    // A server may close a connection that is idle until the first change.
-    program.store().disconnect();
     this.process = new BackgroundProcess(program.name(), program.command(FILES, /* watch= */ true),
         program.directory().resolve("watch.log"));
   }
