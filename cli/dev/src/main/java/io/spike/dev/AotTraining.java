@@ -1,17 +1,22 @@
 package io.spike.dev;
 
 import io.spike.api.GetSecretAnswer;
+import io.spike.api.LoginAnswer;
+import io.spike.api.Routes;
 import io.spike.api.SecretValues;
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.wire.SecretCodecs;
 import io.spike.cli.Spike;
 import io.spike.cli.StartupTraining;
+import io.spike.cli.io.PrivateFiles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidConfig;
 import io.spike.identity.SvidSource;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSocket;
 import io.spike.identity.dev.DevWorkloadApi;
+import io.spike.identity.dev.Pem;
 import io.spike.identity.dev.Registrations;
 import io.spike.identity.http.MtlsServer;
 import java.io.IOException;
@@ -21,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +38,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Builds the CLI's AOT cache from a training run of {@code secret get} over a real Workload API and mTLS. The cache is
- * ignored unless the JVM, flags and jars are identical.
+ * Builds the CLI's AOT cache from a training run of {@code run} with a login, and of {@code secret get} over a real
+ * Workload API and mTLS. The cache is ignored unless the JVM, flags and jars are identical.
  */
 final class AotTraining {
 
@@ -65,25 +71,33 @@ final class AotTraining {
     String classPath = Arrays.stream(Files.readAllLines(dist.resolve("lean.classpath")).getFirst().split(":"))
         .map(jar -> dist.resolve(jar).toString()).collect(Collectors.joining(":"));
     Files.deleteIfExists(cache);
-    Path socketDirectory = Files.createTempDirectory("spike-aot-");
+    Path directory = Files.createTempDirectory("spike-aot-");
     DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, SVID_LIFETIME);
     SpiffeId superuser = new SpiffeId(authority.trustDomain(), "/spike/pilot/role/superuser");
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
-        DevSocket socket = api.listen(socketDirectory.resolve("workload.sock"), Registrations.everyone(superuser));
+        DevSocket socket = api.listen(directory.resolve("workload.sock"), Registrations.everyone(superuser));
         SvidSource nexus = authority.svidSource(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
         MtlsServer server = MtlsServer.start(MtlsServer.Settings.of("nexus",
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nexus, superuser::equals, MAX_BODY_BYTES),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nexus, superuser::equals, MAX_BODY_BYTES)
+            .withStrangers(),
             new FixedSecretHandler())) {
+      Path bundle = Files.writeString(directory.resolve("ca.crt"), Pem.of(authority.x509Bundle()));
+      Path secretId = Files.writeString(directory.resolve("secret-id"), "rehearsal");
       List<String> command = List.of(java.toString(), "@" + flags, "-XX:AOTCacheOutput=" + cache, "-cp", classPath,
-          StartupTraining.class.getName(), "secret", "get", "tenants/acme/db/creds");
+          StartupTraining.class.getName(), "run", "--ca-bundle", bundle.toString(), "--issuer", "approle", "--role-id",
+          "app",
+          "--secret-id-file", secretId.toString(), "--env-names", "app/db", "--file",
+          directory.resolve("out") + "={{password|url}}",
+          "--", directory.resolve("missing").toString(), "then", "secret", "get", "tenants/acme/db/creds");
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+      builder.environment().keySet().removeIf(name -> name.matches("SPIKE_(CONTEXT|TOKEN|AS_OF|SERVER_CA|TRUST_.*)"));
       builder.environment().putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", socket.endpoint(), "SPIKE_ADDR",
-          "https://127.0.0.1:" + server.port()));
+          "https://127.0.0.1:" + server.port(), "SPIKE_CONFIG", directory.resolve("config").toString()));
       builder.environment().keySet().removeAll(ForeignAgents.VARIABLES);
       builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
       train(builder);
     } finally {
-      Files.deleteIfExists(socketDirectory);
+      PrivateFiles.delete(directory);
     }
     if (!Files.exists(cache))
       throw new IOException("the JVM wrote no AOT cache to " + cache);
@@ -106,9 +120,11 @@ final class AotTraining {
     }
   }
 
-  /** Responds to every request with the same secret. */
+  /** Accepts every login, and responds to every other request with the same secret. */
   private static final class FixedSecretHandler extends Handler.Abstract.NonBlocking {
 
+    private final byte[] login = AuthEndpoints.APP_ROLE_LOGIN.responseCodec()
+        .encode(new LoginAnswer("rehearsal", "spiffe://spike.ist/app", Instant.now().plus(SVID_LIFETIME), null));
     private final byte[] body;
 
     FixedSecretHandler() {
@@ -120,7 +136,8 @@ final class AotTraining {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
       response.getHeaders().put("Content-Type", "application/json");
-      response.write(true, ByteBuffer.wrap(body), callback);
+      boolean isLogin = request.getHttpURI().getPath().equals(Routes.LOGIN);
+      response.write(true, ByteBuffer.wrap(isLogin ? login : body), callback);
       return true;
     }
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The errors for a program that cannot be started, with a shell's exit codes. */
 public final class ProgramErrors {
 
-  private static final int NOT_FOUND = 127;
+  public static final int NOT_FOUND = 127;
   private static final int NOT_EXECUTABLE = 126;
   static final int ENOENT = 2;
   private static final int E2BIG = 7;

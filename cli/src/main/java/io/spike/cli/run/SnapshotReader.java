@@ -4,6 +4,7 @@ import io.spike.api.GetSecretAnswer;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
+import io.spike.api.Position;
 import io.spike.api.SecretValues;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.line.CommandException;
@@ -15,14 +16,28 @@ import io.spike.client.SpikeException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a {@link Selection} in one state of the log, with no permission other than {@code read}. */
 final class SnapshotReader {
 
   private static final int MAX_PASSES = 10;
+  /** Each further connection costs a TLS handshake, which a few reads do not repay. */
+  private static final int READS_PER_CONNECTION = 16;
+  private static final int MAX_CONNECTIONS = 4;
+
+  /** @param values null for a secret that has left its folder */
+  private record Read(String path, @Nullable Map<String, String> values, @Nullable Position position,
+      @Nullable LoadException failure) {}
+
+  /** @param listed what the listings said about each secret before it was read; null if the caller may not know */
+  private record Pass(Snapshot snapshot, Map<String, ListNamesAnswer.@Nullable Summary> listed) {}
 
   private final SpikeClient client;
   private final Selection selection;
@@ -45,11 +60,12 @@ final class SnapshotReader {
    *     pass for its deletion
    */
   Snapshot read(Set<String> delivered) throws LoadException {
-    Snapshot previous = null;
+    Pass previous = null;
     for (int pass = 0; pass < MAX_PASSES; pass++) {
-      Snapshot next = readOnce(delivered);
-      if (isAtOnePosition(next) || (previous != null && previous.values().equals(next.values())))
-        return next;
+      Pass next = readOnce(delivered, previous);
+      if (isAtOnePosition(next.snapshot)
+          || (previous != null && previous.snapshot.values().equals(next.snapshot.values())))
+        return next.snapshot;
       previous = next;
     }
     throw new LoadException(LoadException.Kind.OTHER,
@@ -61,35 +77,55 @@ final class SnapshotReader {
         .count() <= 1;
   }
 
-  private Snapshot readOnce(Set<String> delivered) throws LoadException {
-    Snapshot snapshot = new Snapshot(new TreeMap<>(), new HashMap<>(), new HashMap<>());
+  private Pass readOnce(Set<String> delivered, @Nullable Pass previous) throws LoadException {
+    Pass pass = new Pass(new Snapshot(new TreeMap<>(), new HashMap<>(), new HashMap<>()), new TreeMap<>());
+    for (String folder : selection.folders()) {
+      list(folder, pass);
+    }
     Set<String> paths = new LinkedHashSet<>(namedSecrets);
+    paths.addAll(pass.listed.keySet());
+    paths.addAll(delivered);
+    Function<String, Read> reader = path -> previous != null && isUnchanged(path, previous, pass)
+        ? new Read(path, previous.snapshot.values().get(path), previous.snapshot.positions().get(path), null)
+        : read(path, pass.listed.containsKey(path));
+    int connections = Math.min(paths.size() / READS_PER_CONNECTION, MAX_CONNECTIONS);
+    // Ending the stream at the first failure keeps an outage from costing one timeout for each secret.
+    Optional<LoadException> failure = (connections > 1
+        ? paths.stream().gather(Gatherers.mapConcurrent(connections, reader))
+        : paths.stream().map(reader)).flatMap(read -> Stream.ofNullable(add(read, pass.snapshot))).findFirst();
+    if (failure.isPresent())
+      throw failure.get();
     for (String folder : selection.folders()) {
-      list(folder, paths, snapshot);
-    }
-    for (String path : paths) {
-      read(path, true, snapshot);
-    }
-    for (String path : delivered) {
-      if (!paths.contains(path))
-        read(path, false, snapshot);
-    }
-    for (String folder : selection.folders()) {
-      if (snapshot.values().keySet().stream().noneMatch(path -> path.startsWith(folder)))
+      if (pass.snapshot.values().keySet().stream().noneMatch(path -> path.startsWith(folder)))
         throw new LoadException(LoadException.Kind.DENIAL, new CommandException(ExitCode.NOT_FOUND,
             "No secrets that you may list were found under " + folder + "."));
     }
-    return snapshot;
+    return pass;
   }
 
-  private void list(String folder, Set<String> paths, Snapshot snapshot) throws LoadException {
+  /** Whether the listings before and after its read show the same version. */
+  private static boolean isUnchanged(String path, Pass before, Pass after) {
+    ListNamesAnswer.Summary summary = after.listed.get(path);
+    return summary != null && summary.equals(before.listed.get(path)) && before.snapshot.values().containsKey(path);
+  }
+
+  /** Returns the read's failure, if it has one. */
+  private static @Nullable LoadException add(Read read, Snapshot snapshot) {
+    if (read.values != null)
+      snapshot.values().put(read.path, read.values);
+    if (read.position != null)
+      snapshot.positions().put(read.path, read.position);
+    return read.failure;
+  }
+
+  private void list(String folder, Pass pass) throws LoadException {
     try {
-      for (ListNamesRequest request = ListNamesRequest.below(folder, true);;) {
+      for (ListNamesRequest request = new ListNamesRequest(folder, true, "", false, "", 0, /* withSummary= */ true);;) {
         Positioned<ListNamesAnswer> page = client.callWithPosition(SecretEndpoints.SECRET_NAMES, request);
         if (page.position() != null)
-          snapshot.folders().putIfAbsent(folder, page.position());
-        page.response().names().forEach(name -> paths.add(name.path()));
-        if (paths.size() > maxSecrets)
+          pass.snapshot.folders().putIfAbsent(folder, page.position());
+        page.response().names().forEach(name -> pass.listed.put(name.path(), name.summary()));
+        if (pass.listed.size() > maxSecrets)
           throw new LoadException(LoadException.Kind.OTHER, CommandException
               .usage("with " + folder + ", there are more than " + maxSecrets + " secrets; name a smaller folder."));
         if (page.response().next().isEmpty())
@@ -101,30 +137,33 @@ final class SnapshotReader {
     }
   }
 
-  private void read(String path, boolean isListed, Snapshot snapshot) throws LoadException {
+  private Read read(String path, boolean isListed) {
     Positioned<GetSecretAnswer> answer;
     try {
       answer = client.callWithPosition(SecretEndpoints.GET_SECRET, new GetSecretRequest(path, 0));
     } catch (SpikeException e) {
-      CommandException error = SecretsByPath.errorForPath(e, path);
-      if (namedSecrets.contains(path) || LoadException.kindOf(e) != LoadException.Kind.DENIAL)
-        throw new LoadException(e, error);
-      if (e.kind() == SpikeException.Kind.NOT_FOUND)
-        return;
-      throw new LoadException(e, new CommandException(error.exitCode(), error.getMessage() + (isListed
-          ? " (A folder is delivered whole: repair or delete that secret, or name the others.)"
-          : " (To continue without that secret, restart this command.)")));
+      return new Read(path, null, null, toFailure(e, path, isListed));
     }
     try (SecretValues values = answer.response().data()) {
       if (values == null && namedSecrets.contains(path))
-        throw new LoadException(LoadException.Kind.DENIAL,
-            new CommandException(ExitCode.NOT_FOUND, "Secret has no data: " + path + "."));
+        return new Read(path, null, null, new LoadException(LoadException.Kind.DENIAL,
+            new CommandException(ExitCode.NOT_FOUND, "Secret has no data: " + path + ".")));
       Map<String, String> byKey = values == null ? Map.of() : values.toMap();
       if (!selection.importsAllOf(path))
         byKey.keySet().removeIf(key -> !namedKeys.contains(new KeyReference(path, key)));
-      snapshot.values().put(path, byKey);
+      return new Read(path, byKey, answer.position(), null);
     }
-    if (answer.position() != null)
-      snapshot.positions().put(path, answer.position());
+  }
+
+  /** Null for a secret that was deleted from a folder. */
+  private @Nullable LoadException toFailure(SpikeException e, String path, boolean isListed) {
+    CommandException error = SecretsByPath.errorForPath(e, path);
+    if (namedSecrets.contains(path) || LoadException.kindOf(e) != LoadException.Kind.DENIAL)
+      return new LoadException(e, error);
+    if (e.kind() == SpikeException.Kind.NOT_FOUND)
+      return null;
+    return new LoadException(e, new CommandException(error.exitCode(), error.getMessage() + (isListed
+        ? " (A folder is delivered whole: repair or delete that secret, or name the others.)"
+        : " (To continue without that secret, restart this command.)")));
   }
 }
