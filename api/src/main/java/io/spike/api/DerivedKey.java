@@ -74,7 +74,7 @@ public record DerivedKey(@OmitEmpty String path, String key, String template) {
     try {
       Template parsed = Template.parse(template);
       return !template.contains("{{{{") && !parsed.uses(Template.Encoding.JSON) && !parsed.uses(Template.Encoding.YAML);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       return false;
     }
   }

@@ -280,6 +280,31 @@ class RunIT {
   }
 
   @Test
+  void offlineCopyStaysDuringBurstOfWrites() throws Exception {
+    admin("secret put APP/other n=0");
+    try (ProcessCluster.Client writer = cluster.client();
+        Script watcher = start(OFFLINE + "--watch --file ./n=APP/other:n --file ./pw=APP/db:password")) {
+      awaitFile("n", "0");
+      for (int n = 1; n <= 100; n++) {
+        writer.spike().put(name + "/other", SecretValues.of(Map.of("n", "" + n)));
+        assertThat(directory.resolve("copy")).as(watcher.output()).exists();
+      }
+      awaitFile("n", "100");
+    }
+  }
+
+  @Test
+  void expiredVersionIsNoticedWithoutWrite() throws Exception {
+    admin("secret put APP/short token=brief");
+    try (Script app = start(RUN + "--watch APP/ -- sh -c 'echo \"has $token.\"; " + IDLE + "'")) {
+      app.awaitOutput("has brief\\.");
+      admin("secret metadata put APP/short --delete-version-after 2s");
+      admin("secret put APP/short token=brief");
+      app.awaitOutput("has \\.");
+    }
+  }
+
+  @Test
   void deletedSecretDeletesOfflineCopy() throws Exception {
     run(0, OFFLINE + "APP/db -- true");
     admin("secret delete APP/db");

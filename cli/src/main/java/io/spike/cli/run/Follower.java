@@ -97,9 +97,7 @@ final class Follower {
   private void onFailure(LoadException e) throws InterruptedException {
     if (Thread.interrupted())
       throw new InterruptedException();
-    // The next round delivers the newer values.
-    if (e.error().exitCode() != ExitCode.CONFLICT || e.kind() != LoadException.Kind.OTHER)
-      report(e.error());
+    report(e.error());
     if (reconnectsAfterDenial && e.kind() == LoadException.Kind.DENIAL)
       loader.forgetToken();
   }

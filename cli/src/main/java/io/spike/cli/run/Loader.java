@@ -1,7 +1,6 @@
 package io.spike.cli.run;
 
 import io.spike.api.CacheWatchRequest;
-import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ResultCode;
 import io.spike.cli.line.CommandException;
@@ -40,6 +39,7 @@ final class Loader implements AutoCloseable {
   private final @Nullable OfflineCopy offline;
   private final Console console;
   private volatile @Nullable SpikeClient client;
+  private boolean isCopyOutdated;
   private Set<String> delivered = Set.of();
   private Set<String> reportedWarnings = Set.of();
 
@@ -66,16 +66,18 @@ final class Loader implements AutoCloseable {
     for (int attempt = 1;; attempt++) {
       try {
         Snapshot snapshot = read();
-        try {
-          return render(snapshot);
-        } catch (LoadException e) {
-          // The secrets have changed before the copy could be saved. An outage at that point loses only the copy.
-          if (e.error().exitCode() != ExitCode.CONFLICT || attempt == MAX_SAVE_ATTEMPTS)
-            throw e.error();
-        }
+        Delivery delivery = render(snapshot);
+        // Without --watch, nothing else would save the copy.
+        if (isCopyOutdated && attempt == MAX_SAVE_ATTEMPTS)
+          console.notice("the offline copy was not saved, because the secrets kept changing");
+        if (!isCopyOutdated || attempt == MAX_SAVE_ATTEMPTS)
+          return delivery;
       } catch (LoadException e) {
         if (e.kind() == LoadException.Kind.OUTAGE)
           ResultCode.NEXUS_UNAVAILABLE.record(console);
+        if (e.error().exitCode() == ExitCode.NOT_FOUND && selection.folders().isEmpty()
+            && !selection.imports().isEmpty())
+          console.hint("a folder's path must end with a slash");
         if (offline == null || e.kind() != LoadException.Kind.OUTAGE)
           throw e.error();
         return accept(renderer.render(offline.load(client(), e.error())), List.of());
@@ -126,12 +128,15 @@ final class Loader implements AutoCloseable {
 
   /** Returns a warning if there is no new copy. That does not keep the current values from the program. */
   private List<String> save(OfflineCopy copy, Snapshot snapshot) throws CommandException {
+    isCopyOutdated = false;
     try {
       copy.save(snapshot, client());
       return List.of();
     } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.CONFLICT)
-        throw CallErrors.of(e, false);
+      // A secret has changed again. The old copy stays until the next read replaces it.
+      isCopyOutdated = e.kind() == SpikeException.Kind.CONFLICT;
+      if (isCopyOutdated)
+        return List.of();
       if (LoadException.kindOf(e) == LoadException.Kind.DENIAL)
         copy.delete();
       else

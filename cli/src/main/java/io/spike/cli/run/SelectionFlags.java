@@ -158,7 +158,9 @@ final class SelectionFlags {
       return template(subject, text);
     KeyReference reference = KeyReference.parse(text);
     if (reference == null)
-      throw CommandException.usage(subject + ": name a key as PATH:KEY, or write a template with {{PATH:KEY|raw}}.");
+      throw CommandException.usage(subject
+          + ": name a key as PATH:KEY, or write a template with {{PATH:KEY|raw}}; put local values into the file of "
+          + ENV_FILE + ".");
     return move(reference);
   }
 

@@ -191,6 +191,8 @@ final class Supervisor {
     // Some programs stop after SIGINT or SIGQUIT, and need time for it. Others continue.
     Long interrupted = interruptedAt;
     if (interrupted != null && System.nanoTime() - interrupted < STOP_TIMEOUT.toNanos()) {
+      console.notice(command.getFirst() + " was interrupted and may be stopping, so its restart waits for up to "
+          + GoDuration.format(STOP_TIMEOUT));
       dueAt = interrupted + STOP_TIMEOUT.toNanos();
       return;
     }
