@@ -18,7 +18,9 @@ record Script(Process process, Path log) implements AutoCloseable {
 
   static Script start(Path directory, Map<String, String> variables, String text) throws IOException {
     Path log = Files.createTempFile(directory, "output", ".log");
-    ProcessBuilder shell = Spike.command().command("bash", "-ec", text).directory(directory.toFile())
+    // Under nohup or in the background, this JVM passes on ignored signals, which a shell cannot trap.
+    ProcessBuilder shell = Spike.command().command("env", "--default-signal", "bash", "-ec", text)
+        .directory(directory.toFile())
         .redirectErrorStream(true).redirectOutput(log.toFile());
     shell.environment().put("PATH", Spike.root() + ":" + System.getenv("PATH"));
     shell.environment().putAll(variables);

@@ -47,8 +47,8 @@ enum Defect {
       case FORGET_REQUEST_IDS -> build.edit("store", "io/spike/store/log/Applier",
           "findDuplicateOutcome(proposal);", "null;");
       // The client numbers its requests, so this drops one record in ten.
-      case DROP_AUDIT_RECORD -> build.edit("nexus/audit", "io/spike/nexus/audit/Audit", "accessLog.append(event);",
-          "if (!event.requestId().matches(\"r[0-9]*5\")) { accessLog.append(event); }");
+      case DROP_AUDIT_RECORD -> build.edit("nexus/audit", "io/spike/nexus/audit/Audit", "accessLog.append(events);",
+          "if (!events.getFirst().requestId().matches(\"r[0-9]*5\")) { accessLog.append(events); }");
     }
   }
 

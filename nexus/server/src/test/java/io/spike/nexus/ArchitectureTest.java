@@ -23,7 +23,6 @@ import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
-import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
@@ -47,6 +46,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,7 +114,7 @@ class ArchitectureTest {
   static final ArchRule ONLY_REQUEST_PIPELINE_AUDITS_REQUESTS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
       .should().accessTargetWhere(method(Audit.class, "denied", DeniedException.class, String.class, Instant.class))
       .orShould().accessTargetWhere(method(Audit.class, "allowed", Access.class, String.class))
-      .orShould().accessTargetWhere(method(Audit.class, "recordAccess", AccessEvent.class));
+      .orShould().accessTargetWhere(method(Audit.class, "recordAccess", List.class));
 
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
