@@ -88,7 +88,8 @@ class CommandLineInputValidationTest {
     for (String broken : new String[]{"{\"a\": 1,\n\"k\": canary}", "{}\n{\"k\": \"canary\"}"}) {
       shell.input = broken.getBytes(UTF_8);
       assertThat(shell.run("secret put a -").err())
-          .isEqualTo("Error: -, line 2: expected a JSON object of keys and values.\n");
+          .isEqualTo("Error: -, line 2: expected a JSON object of keys and values. "
+              + "Check its quotes and commas, and remove comments and code fences.\n");
     }
   }
 }
