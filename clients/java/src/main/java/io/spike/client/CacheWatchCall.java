@@ -3,19 +3,15 @@ package io.spike.client;
 import io.spike.api.CacheWatchLine;
 import io.spike.api.CacheWatchRequest;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.BadMessageException;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.function.Consumer;
 
-/** One request to the watch that keeps copies of secrets current. It splits the response into lines. */
-final class CacheWatchCall extends OutputStream {
+/** One request to the watch that keeps copies of secrets current. */
+final class CacheWatchCall extends JsonLinesSink<CacheWatchLine> {
 
   private final Consumer<CacheWatchLine> listener;
-  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
   private CacheWatchCall(Consumer<CacheWatchLine> listener) {
+    super(SecretEndpoints.WATCH_CACHE.responseCodec());
     this.listener = listener;
   }
 
@@ -30,16 +26,7 @@ final class CacheWatchCall extends OutputStream {
   }
 
   @Override
-  public void write(int b) throws IOException {
-    if (b != '\n') {
-      line.write(b);
-      return;
-    }
-    try {
-      listener.accept(SecretEndpoints.WATCH_CACHE.responseCodec().decode(line.toByteArray()));
-    } catch (BadMessageException e) {
-      throw new IOException("cannot parse a line of the cache's watch", e);
-    }
-    line.reset();
+  void accept(CacheWatchLine line) {
+    listener.accept(line);
   }
 }

@@ -11,14 +11,11 @@ import io.spike.api.SecretMetadata;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -216,37 +213,30 @@ public final class Watch implements AutoCloseable {
     throw new InterruptedIOException("the watch is closed");
   }
 
-  /** Splits the response into lines. A truncated last line is sent again after reconnecting. */
-  private final class EventLineParser extends OutputStream {
+  /** The lines of one response. A truncated last line is sent again after reconnecting. */
+  private final class EventLineParser extends JsonLinesSink<WatchLine> {
 
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private volatile boolean received;
     private volatile @Nullable WatchEnd end;
 
+    EventLineParser() {
+      super(Codecs.of(WatchLine.class));
+    }
+
     @Override
-    public void write(int b) throws IOException {
-      if (b != '\n') {
-        line.write(b);
-        return;
+    void accept(WatchLine decoded) throws IOException {
+      received = true;
+      reconnectFailure = null;
+      switch (decoded) {
+        case Change change -> enqueue(new QueueItem(change, null));
+        case WatchEnd last -> end = last;
       }
-      try {
-        WatchLine decoded = Codecs.of(WatchLine.class).decode(line.toByteArray());
-        line.reset();
-        received = true;
-        reconnectFailure = null;
-        switch (decoded) {
-          case Change change -> enqueue(new QueueItem(change, null));
-          case WatchEnd last -> end = last;
-        }
-        if (decoded instanceof Change heartbeat && heartbeat.isNone()
-            && !heartbeat.time().equals(SecretMetadata.ZERO_TIME))
-          expiriesReceivedUntil = heartbeat.time();
-        else if (!decoded.position().equals(lastReceived))
-          expiriesReceivedUntil = null;
-        lastReceived = decoded.position();
-      } catch (BadMessageException e) {
-        throw new IOException("cannot parse a watch event", e);
-      }
+      if (decoded instanceof Change heartbeat && heartbeat.isNone()
+          && !heartbeat.time().equals(SecretMetadata.ZERO_TIME))
+        expiriesReceivedUntil = heartbeat.time();
+      else if (!decoded.position().equals(lastReceived))
+        expiriesReceivedUntil = null;
+      lastReceived = decoded.position();
     }
   }
 }
