@@ -86,6 +86,16 @@ power_cycle a
 has_secret laptop
 eventually on a sh -c 'journalctl -u shop | grep "has first-password"'
 
+section 'The application starts after a reboot while SPIKE is down'
+eventually on a test -s /var/lib/shop/secrets
+on a systemctl disable -q spike-nexus
+machines kill a
+machines start a
+eventually on a sh -c 'journalctl -u shop -o cat | grep -A 1 "the offline copy of" | grep "has first-password"'
+on a systemctl enable -q --now spike-nexus
+eventually on laptop spike status --check
+eventually on a sh -c 'journalctl -u shop | grep "the secrets are current again"'
+
 section 'A person has a name'
 expect 0 spiffe://spike.ist/person/ann on laptop spike init certificate ann
 as_ann context import spike-cluster/clients/ann

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.SecretValues;
 import io.spike.identity.dev.HeldPorts;
+import io.spike.testkit.JwtSigner;
 import io.spike.testkit.Link;
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.InProcessCli;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -215,6 +217,63 @@ class RunIT {
   }
 
   @Test
+  void jwtFileIsReadAgainForNewLogin() throws Exception {
+    JwtSigner provider = new JwtSigner();
+    Path keys = Files.writeString(directory.resolve("keys"), provider.jwks());
+    admin(
+        "auth issuer create APP --issuer " + JwtSigner.ISSUER + " --audience " + JwtSigner.AUDIENCE + " --keys " + keys
+            + " --spiffe-id /workload/jwt/APP --yes");
+    admin("access grant spiffe://spike.ist/workload/jwt/APP APP/ --as reader");
+    Files.writeString(directory.resolve("jwt"), provider.jwt("old"));
+    try (Script watcher = start("exec spike run --issuer APP --jwt-file jwt --watch --file ./pw=APP/db:password")) {
+      awaitFile("pw", "first");
+      admin("auth block APP:old");
+      watcher.awaitOutput("keeping the last values");
+      admin("secret put APP/db password=second");
+      assertThat(directory.resolve("pw")).hasContent("first");
+
+      Files.writeString(directory.resolve("jwt"), provider.jwt("new"));
+      awaitFile("pw", "second");
+    }
+  }
+
+  /** It needs a cluster of its own, and waits for an SVID to expire. */
+  @Test
+  @Tag("nightly")
+  void watchOutlivesItsSvid() throws Exception {
+    Duration lifetime = Duration.ofSeconds(20);
+    try (ProcessCluster own = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1",
+        "--svid-ttl", "" + lifetime.toSeconds())) {
+      InProcessCli.run(own.environment(), "secret", "put", "db", "password=first").orFail();
+      try (Script _ = Script.start(directory, own.environment(), "exec spike run --watch --file ./pw=db:password")) {
+        awaitFile("pw", "first");
+        Instant expired = Instant.now().plus(lifetime);
+        await().atMost(Script.TIMEOUT).until(() -> Instant.now().isAfter(expired));
+        // An open connection would need no certificate.
+        own.stop("nexus-1");
+        own.start("nexus-1");
+        InProcessCli.run(own.environment(), "secret", "put", "db", "password=second").orFail();
+        awaitFile("pw", "second");
+      }
+    }
+  }
+
+  @Test
+  void programThatStopsAfterInterruptIsNotRestarted() throws Exception {
+    try (Script app = start(RUN + "--watch APP/db -- sh -c 'trap \"echo draining\" INT; echo has $password; "
+        + "until [ -e drained ]; do sleep 0.05; done; exit 3'")) {
+      app.awaitOutput("has first");
+      app.signal("INT");
+      app.awaitOutput("draining");
+      admin("secret put APP/db password=second");
+      app.awaitOutput("its restart waits");
+      Files.createFile(directory.resolve("drained"));
+      app.assertExitsWith(3);
+      assertThat(app.output()).doesNotContain("has second");
+    }
+  }
+
+  @Test
   void reloadRunsAtStartUntilItSucceeds() throws Exception {
     try (Script watcher = start(RUN + "--watch APP/db --reload 'test -e up || { touch up; exit 5; }; echo reloaded'")) {
       watcher.awaitOutput("exited with 5.*reloaded\n");
@@ -302,6 +361,15 @@ class RunIT {
       admin("secret put APP/short token=brief");
       app.awaitOutput("has \\.");
     }
+  }
+
+  @Test
+  void offlineCopyEndsAtMaximumAge() throws Exception {
+    run(0, OFFLINE + "APP/db -- true");
+    link.refuse();
+    // The copy is older than this once the attempt to connect has timed out.
+    assertThat(run(2, IMPATIENT + OFFLINE + "--offline-max-age 1s APP/db -- printenv password")).contains("expired at");
+    assertThat(directory.resolve("copy")).doesNotExist();
   }
 
   @Test
