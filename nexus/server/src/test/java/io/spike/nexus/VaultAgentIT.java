@@ -171,9 +171,9 @@ class VaultAgentIT {
     Files.writeString(directory.resolve("role-id"), "web\n");
     Files.writeString(directory.resolve("secret-id"),
         run("write", "-ns=machines", "-f", "-field=secret_id", "auth/approle/role/web/secret-id"));
-    String guide = Files.readString(Path.of("../../docs/guides/approle.md"));
-    Files.writeString(directory.resolve("agent.hcl"),
-        guide.replaceFirst("(?s).*```hcl(.*?)```.*", "$1") + CONFIG.substring(CONFIG.indexOf("template_config")));
+    String guide = Files.readString(Path.of("../../docs/getting-started/applications.md"));
+    String login = guide.substring(guide.indexOf("auto_auth {"), guide.indexOf("template {")).replace("/etc/shop/", "");
+    Files.writeString(directory.resolve("agent.hcl"), login + CONFIG.substring(CONFIG.indexOf("template_config")));
     for (int start = 0; start < 2; start++) {
       Process agent = vault(Map.of("VAULT_NAMESPACE", "machines"), "agent", "-config=agent.hcl");
       try {
