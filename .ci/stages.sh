@@ -84,7 +84,8 @@ compile_release() {
 }
 
 stage_upgrade() {
-  scripts/test-old-data.sh
+  # The release check opens those in between too.
+  scripts/test-old-data.sh "$(select_releases | head -n 1)" "$newest_release"
   if git cat-file -e "$(release_commit "$newest_release")"; then
     without_optimizing_compiler scripts/test-upgrade.sh --quick
   else

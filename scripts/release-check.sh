@@ -7,7 +7,7 @@ set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/test/steps.sh
 
-steps=(reads crash partition disk root-key old-data upgrade clients package pods)
+steps=(reads crash partition disk root-key rotation old-data upgrade clients package pods)
 
 # The rate leaves processor time for restarts on two cores.
 faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 40 --output "$logs/faults"; }
@@ -20,6 +20,10 @@ step_crash() { faults crash; }
 step_partition() { faults partition; }
 step_disk() { faults disk; }
 step_root_key() { integration_tests -pl :spike-nexus -am -Pnightly '-Dit.test=RootKeyRotationIT#rotationSurvivesOutageAtEveryStep'; }
+step_rotation() {
+  integration_tests -pl :spike-rotator -am -Pnightly \
+    '-Dit.test=RestoredCopyIT,LeaverOracleIT#nothingThatSheKeptWorksOnceIncidentCloses,RotationOracleIT#statusAgreesWithDatabase'
+}
 step_old_data() { scripts/compatibility.py; scripts/test-old-data.sh; }
 step_upgrade() { short_lived scripts/test-upgrade.sh; }
 step_clients() { short_lived scripts/vault-clients.sh; short_lived scripts/go-clients.sh; }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A selection of the scenarios that scripts/chaos.sh runs. */
 @Tag("chaos")
+@Tag("nightly")
 class FaultHarnessIT {
 
   private static final String SEED = System.getProperty("spike.chaos.seed", "1");
@@ -31,13 +32,11 @@ class FaultHarnessIT {
   }
 
   @Test
-  @Tag("nightly")
   void dockerBackendPassesNetworkScenario() throws Exception {
     assertThat(chaos("--backend", "docker", "--scenario", "network")).contains("1 passed, 0 failed");
   }
 
   @Test
-  @Tag("nightly")
   void harnessDetectsEveryDeliberatelyInjectedBug() throws Exception {
     assertThat(chaos("--broken", "all")).contains(Defect.values().length + " passed, 0 failed");
   }

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays a leaver and a responder, and then asks SPIKE and PostgreSQL whether anything that she kept still works. */
 @Tag("clients")
+@Tag("nightly")
 class LeaverOracleIT extends DatabaseFixture {
 
   private static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
@@ -49,7 +50,6 @@ class LeaverOracleIT extends DatabaseFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14})
-  @Tag("nightly")
   void moreSeedsAgree(int seed) throws Exception {
     run(seed);
   }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a backup beside the running cluster, with the same backup target and the same PostgreSQL server. */
 @Tag("clients")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class RestoredCopyIT {
@@ -152,7 +153,6 @@ class RestoredCopyIT {
   }
 
   @Test
-  @Tag("nightly")
   void restoreIsNotReadyWithoutKeepers(@TempDir Path home) throws Exception {
     try (RotatorFixture copy = new RotatorFixture(home, "--empty")) {
       copy.cluster.stop("keeper-1");

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixes rotations with everything that can happen to a secret, and compares the status with what PostgreSQL accepts. */
 @Tag("clients")
+@Tag("nightly")
 @SuppressWarnings("NullAway.Init")
 class RotationOracleIT {
   private static final String DB = "tenants/shop/db";
@@ -78,7 +79,6 @@ class RotationOracleIT {
 
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 4, 5})
-  @Tag("nightly")
   void moreSeedsAgree(long seed) throws Exception {
     run(seed, 6);
   }
