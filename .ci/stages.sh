@@ -85,7 +85,7 @@ compile_release() {
 
 stage_upgrade() {
   # The release check opens those in between too.
-  scripts/test-old-data.sh "$(select_releases | head -n 1)" "$newest_release"
+  scripts/test-old-data.sh "$(oldest_release)" "$newest_release"
   if git cat-file -e "$(release_commit "$newest_release")"; then
     without_optimizing_compiler scripts/test-upgrade.sh --quick
   else

@@ -14,6 +14,7 @@ select_releases() {
 release_commit() { awk -v name="$1" '$1 == name { print $2 }' config/releases.txt; }
 release_level() { awk -v name="$1" '$1 == name { print $3 }' config/releases.txt; }
 release_fixture() { echo "chaos-tests/src/test/releases/$1.tar.xz"; }
+oldest_release() { awk '!/^#/ { print $1; exit }' config/releases.txt; }
 previous_release() { awk 'END { print $1 }' config/releases.txt; }
 
 # Prints the directory of a checkout of release $1. The fault harness and the examples use the same directories.
