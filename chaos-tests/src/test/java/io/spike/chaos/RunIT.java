@@ -222,8 +222,9 @@ class RunIT {
     Path keys = Files.writeString(directory.resolve("keys"), provider.jwks());
     admin(
         "auth issuer create APP --issuer " + JwtSigner.ISSUER + " --audience " + JwtSigner.AUDIENCE + " --keys " + keys
-            + " --spiffe-id /workload/jwt/APP");
-    admin("access grant spiffe://spike.ist/workload/jwt/APP APP/ --as reader");
+            + " --spiffe-id /workload/jwt/{sub}");
+    admin("access grant spiffe://spike.ist/workload/jwt/old APP/ --as reader");
+    admin("access grant spiffe://spike.ist/workload/jwt/new APP/ --as reader");
     Files.writeString(directory.resolve("jwt"), provider.jwt("old"));
     try (Script watcher = start("exec spike run --issuer APP --jwt-file jwt --watch --file ./pw=APP/db:password")) {
       awaitFile("pw", "first");
