@@ -14,8 +14,11 @@ faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 40 --output "$logs/f
 # These servers live for minutes at most, so the optimizing compiler would only take their processor time.
 short_lived() { SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 "$@"; }
 
-# Clients keep reading from a leader that is cut off from its peers, so a node that serves an unconfirmed read fails here.
-step_reads() { faults isolation; }
+# The harness catches a node that reads without a leader. A deposed leader is stale too briefly for its request rate, so the test covers that.
+step_reads() {
+  faults isolation
+  integration_tests -pl :spike-raft -am -Dit.test=Invariant05LinearizableReadsIT
+}
 step_crash() { faults crash; }
 step_partition() { faults partition; }
 step_disk() { faults disk; }

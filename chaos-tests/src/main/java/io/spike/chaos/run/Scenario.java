@@ -45,7 +45,7 @@ enum Scenario {
       KILL_DURING_EXPIRY, DISK_REPLACED),
   /** Each of these overlaps one of {@link #DURING_NETWORK_FAULTS}. */
   MIXED(ISOLATE_LEADER, BRIDGE, ONE_WAY_FROM_LEADER, FLAPPING, PACKET_LOSS, PACKET_DELAY),
-  /** A sample of the other scenarios on one cluster, for CI. */
+  /** A sample of the other scenarios on one cluster. */
   SMOKE(PAUSE_LEADER, ISOLATE_LEADER, ONE_WAY_FROM_LEADER, LEADER_CLOCK_AHEAD, POWER_LOSS_ALL,
       DISK_FULL, BIT_FLIP, KEEPERS_LOST, ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, BACKUP),
   /** Starts from the last release, and runs once in this order. */
