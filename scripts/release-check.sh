@@ -7,14 +7,14 @@ set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/test/steps.sh
 
-steps=(reads crash partition disk root-key rotation old-data upgrade clients package pods)
+steps=(reads crash partition disk smoke root-key rotation old-data upgrade clients package pods)
 
 # The rate leaves processor time for restarts on two cores.
 faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 40 --output "$logs/faults"; }
 # These servers live for minutes at most, so the optimizing compiler would only take their processor time.
 short_lived() { SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 "$@"; }
 
-# The harness catches a node that reads without a leader. A deposed leader is stale too briefly for its request rate, so the test covers that.
+# The harness sends too few reads to catch a leader that is stale only until it steps down. The integration test catches that.
 step_reads() {
   faults isolation
   integration_tests -pl :spike-raft -am -Dit.test=Invariant05LinearizableReadsIT
@@ -22,6 +22,8 @@ step_reads() {
 step_crash() { faults crash; }
 step_partition() { faults partition; }
 step_disk() { faults disk; }
+# Adds what the other scenarios lack: a power loss, a fast clock, lost Keepers and a replaced node.
+step_smoke() { faults smoke; }
 step_root_key() { integration_tests -pl :spike-nexus -am -Pnightly '-Dit.test=RootKeyRotationIT#rotationSurvivesOutageAtEveryStep'; }
 step_rotation() {
   integration_tests -pl :spike-rotator -am -Pnightly \
