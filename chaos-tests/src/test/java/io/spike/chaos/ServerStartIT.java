@@ -33,7 +33,7 @@ class ServerStartIT {
   private static final String NO_SOCKET = "unix:///no/such/socket";
   /** Stack traces and further errors, which must not precede the final line. */
   private static final String EXTRA_ERROR = "\\tat .*|Caused by: .*|spike .*";
-  private static final int USAGE = 1;
+  private static final int USAGE = 78;
   private static final int FAILED = 2;
 
   @Test

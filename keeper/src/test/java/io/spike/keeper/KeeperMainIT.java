@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packaging")
 class KeeperMainIT {
 
-  private static final int USAGE = 1;
+  private static final int USAGE = 78;
   private static final int FAILED = 2;
 
   @TempDir
@@ -79,6 +79,7 @@ class KeeperMainIT {
       assertThat(failure(FAILED, "--listen", "127.0.0.1:0", "--health", ":" + taken.getLocalPort()))
           .contains("spike keeper: cannot listen on").contains(Integer.toString(taken.getLocalPort()));
     }
+    assertThat(failure(FAILED, "--config", directory.resolve("late").toString())).contains("cannot read");
     // Not a usage error, which a service manager would not retry. The empty label fails without a DNS lookup.
     assertThat(failure(FAILED, "--listen", "no..host:1")).isEqualTo(
         "spike keeper: --listen contains host 'no..host', which cannot be resolved\n");

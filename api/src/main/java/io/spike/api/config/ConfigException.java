@@ -8,4 +8,9 @@ public final class ConfigException extends Exception {
   public ConfigException(String message) {
     super(message);
   }
+
+  /** @param cause an {@code IOException} if a file of settings cannot be read, which may be temporary */
+  public ConfigException(String message, Throwable cause) {
+    super(message, cause);
+  }
 }

@@ -197,7 +197,7 @@ public final class Sources {
     } catch (Utf8Text.NotUtf8Exception e) {
       throw new ConfigException(file + ", " + e.getMessage());
     } catch (IOException e) {
-      throw new ConfigException("cannot read " + FILE_FLAG + " file " + file + ": " + e);
+      throw new ConfigException("cannot read " + FILE_FLAG + " file " + file + ": " + e, e);
     }
     Map<String, String> values = new HashMap<>();
     for (int number = 1; number <= lines.size(); number++) {

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 public abstract class ServerProcess<C> {
 
   private static final String LOGBACK_CONFIG_PROPERTY = "logback.configurationFile";
-  private static final int EXIT_USAGE = 1;
+  /** EX_CONFIG, after which systemd does not restart a server. It cannot be 1, with which a crashed JVM exits. */
+  private static final int EXIT_CONFIG = 78;
   private static final int EXIT_FAILED = 2;
 
   private final @Nullable Role role;
@@ -72,8 +73,8 @@ public abstract class ServerProcess<C> {
   protected abstract RunningService start(C settings, SvidSource identity, Logger log) throws IOException;
 
   /**
-   * Serves until SIGTERM. If startup fails, prints one sentence to standard error and exits with 1 for a bad argument
-   * or variable, otherwise 2.
+   * Serves until SIGTERM. If startup fails, prints one sentence to standard error and exits with 78 for a bad argument
+   * or variable, and with 2 if a later attempt may succeed.
    */
   protected final void run(String[] arguments) {
     if (ServerHelp.isRequested(List.of(arguments))) {
@@ -104,7 +105,7 @@ public abstract class ServerProcess<C> {
       return 0;
     } catch (ConfigException e) {
       System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
-      return EXIT_USAGE;
+      return e.getCause() instanceof IOException ? EXIT_FAILED : EXIT_CONFIG;
     } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException e) {
       System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
       return EXIT_FAILED;

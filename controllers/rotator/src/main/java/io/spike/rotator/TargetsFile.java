@@ -57,7 +57,7 @@ final class TargetsFile {
     } catch (Utf8Text.NotUtf8Exception e) {
       throw new ConfigException(file + ", " + e.getMessage());
     } catch (IOException e) {
-      throw new ConfigException("cannot read " + file + " (" + e.getClass().getSimpleName() + ")");
+      throw new ConfigException("cannot read " + file + " (" + e.getClass().getSimpleName() + ")", e);
     } catch (ConfigException e) {
       throw new ConfigException(file + ": " + e.getMessage());
     }
