@@ -53,7 +53,7 @@ groups:
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} holds no shard"
           description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
       - alert: SpikeKeeperShardNotSaved
-        expr: max by (cluster, namespace, keeper, address) (spike_keeper_storage{spike_keeper_storage=~"failed|unreadable|pending"} and on (cluster, namespace, instance) spike_raft_role{spike_raft_role="leader"} == 1) == 1
+        expr: max by (cluster, namespace, keeper, address) (spike_keeper_storage{spike_keeper_storage=~"failed|unreadable|pending|key-changed"} and on (cluster, namespace, instance) spike_raft_role{spike_raft_role="leader"} == 1) == 1
         for: 10m
         labels: {severity: warning}
         annotations:

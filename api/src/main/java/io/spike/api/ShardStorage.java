@@ -14,6 +14,8 @@ public enum ShardStorage {
   FAILED,
   /** The Keeper is empty, and has a saved shard that it cannot decrypt. */
   UNREADABLE,
+  /** The shard is on disk, but the key file was replaced, or the next boot will get another key. */
+  KEY_CHANGED,
   /** Not reported; also the fallback for a value from a newer version. */
   UNKNOWN;
 
@@ -24,7 +26,7 @@ public enum ShardStorage {
     return wire;
   }
 
-  /** Whether an operator must act. */
+  /** Whether the sealer could not save or read the shard. */
   public boolean isFailure() {
     return this == FAILED || this == UNREADABLE;
   }

@@ -20,12 +20,18 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -200,6 +206,39 @@ public final class KeeperClient implements AutoCloseable {
     return lastStorage.getOrDefault(index, StorageReport.UNKNOWN);
   }
 
+  /**
+   * Asks the Keepers with a sealer again, without fetching a shard. One that does not respond in time keeps its report.
+   *
+   * @param earlier from any node, index 1 first
+   */
+  public List<StorageReport> refreshStorage(List<StorageReport> earlier, Duration timeout) throws InterruptedException {
+    List<Future<StorageReport>> asked = new ArrayList<>();
+    for (StorageReport report : earlier.subList(0, Math.min(earlier.size(), size()))) {
+      int index = asked.size() + 1;
+      var task = new FutureTask<>(
+          () -> report.state() == ShardStorage.MEMORY_ONLY || report.state() == ShardStorage.UNKNOWN
+              ? report
+              : storageOf(http.send(request(index, Routes.KEEPER_REPORT, EmptyCodecs.request()).build())));
+      asked.add(task);
+      Thread.startVirtualThread(task);
+    }
+    long deadline = System.nanoTime() + timeout.toNanos();
+    List<StorageReport> current = new ArrayList<>(earlier);
+    for (int i = 0; i < asked.size(); i++) {
+      try {
+        current.set(i, asked.get(i).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+      } catch (ExecutionException | TimeoutException _) {
+        // The leader reports an unreachable Keeper.
+      }
+    }
+    return current;
+  }
+
+  private static StorageReport storageOf(HttpResponse<?> response) {
+    return new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
+        response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse(""));
+  }
+
   /** Whether the last response of Keeper {@code index} reported on its certificates. */
   public boolean reportsCertificates(int index) {
     return certificateHeader(index).isPresent();
@@ -289,9 +328,7 @@ public final class KeeperClient implements AutoCloseable {
       history.get().ifPresent(id -> request.header(HISTORY_HEADER, id));
       var response = http.send(request.build());
       lastHeaders.put(index, response.headers());
-      lastStorage.put(index,
-          new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
-              response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse("")));
+      lastStorage.put(index, storageOf(response));
       return response;
     } catch (IOException e) {
       lastStorage.remove(index);

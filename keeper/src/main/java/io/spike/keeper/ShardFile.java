@@ -6,6 +6,7 @@ import io.spike.keeper.sealer.SealerSettings;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ final class ShardFile implements AutoCloseable {
   private final Path candidate;
   private final Sealer sealer;
   private final @Nullable Sealer previousSealer;
+  private byte[] writtenHash = new byte[0];
 
   /** @param timeout for each call of a sealer */
   ShardFile(SealerSettings settings, Duration timeout) {
@@ -69,6 +71,26 @@ final class ShardFile implements AutoCloseable {
 
   void write(byte[] plaintext) throws IOException {
     roundTrip(plaintext, true);
+    writtenHash = hashContent();
+  }
+
+  /** Whether the file is as {@link #write} left it. Only with {@code decrypt} does this call the sealer. */
+  boolean isIntact(boolean decrypt) {
+    try {
+      if (decrypt) {
+        Crypto.wipe(open(sealer));
+      }
+      return MessageDigest.isEqual(hashContent(), writtenHash);
+    } catch (IOException _) {
+      // Saving again either repairs the file or reports the cause.
+      return false;
+    }
+  }
+
+  private byte[] hashContent() throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      return Crypto.sha256(in.readNBytes(Sealer.MAX_BYTES + 1));
+    }
   }
 
   /** Proves the sealer and the directory without saving anything. */

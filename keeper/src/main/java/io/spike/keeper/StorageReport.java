@@ -21,4 +21,9 @@ public record StorageReport(ShardStorage state, String problem) {
     problem = problem.replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
     problem = problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH));
   }
+
+  /** Whether the last attempt to save the shards succeeded. */
+  boolean isOnDisk() {
+    return state == ShardStorage.SAVED || state == ShardStorage.KEY_CHANGED;
+  }
 }

@@ -163,9 +163,68 @@ class EncryptedShardsTest {
       assertThat(encrypted.hasSaved()).as("stays ready").isTrue();
       Files.delete(file);
       keyFile("key", null);
-      await().until(() -> encrypted.report().equals(StorageReport.SAVED));
+      await().until(() -> encrypted.report().state() == ShardStorage.KEY_CHANGED);
     }
     assertThat(restoredShards(settings).copy(1)).isEqualTo(shard(7));
+  }
+
+  @Test
+  void replacedKeyIsUsedAndReportedUntilPutBack() throws Exception {
+    SealerSettings settings = keyFile("key", null);
+    save(settings, 7);
+    byte[] oldKey = Files.readAllBytes(directory.resolve("key"));
+    try (HeldShards held = new HeldShards(); EncryptedShards encrypted = start(settings, held)) {
+      keyFile("key", null);
+      assertNextReport(encrypted, ShardStorage.KEY_CHANGED);
+      assertThat(shardAfterPowerCut(settings)).isEqualTo(shard(7));
+
+      Files.write(directory.resolve("key"), oldKey);
+      await().until(() -> encrypted.report().equals(StorageReport.SAVED));
+      assertThat(shardAfterPowerCut(settings)).isEqualTo(shard(7));
+      keyFile("key", null);
+    }
+    try (HeldShards held = new HeldShards(); EncryptedShards restarted = start(settings, held)) {
+      assertThat(held.copy(1)).as("saved under the last key at shutdown").isEqualTo(shard(7));
+      await().until(() -> restarted.report().equals(StorageReport.SAVED));
+    }
+  }
+
+  @Test
+  void outdatedOrDamagedKeyIsNotSaved() throws Exception {
+    SealerSettings settings = keyFile("key", null);
+    save(settings, 7);
+    try (HeldShards held = new HeldShards(); EncryptedShards encrypted = start(settings, held)) {
+      Path marker = Files.createFile(directory.resolve("key.outdated"));
+      assertNextReport(encrypted, ShardStorage.KEY_CHANGED);
+      Files.delete(marker);
+      await().until(() -> encrypted.report().equals(StorageReport.SAVED));
+      Files.writeString(directory.resolve("key"), "damaged");
+      assertNextReport(encrypted, ShardStorage.FAILED);
+    }
+  }
+
+  @Test
+  void damagedFileIsRepairedOrNotSaved() throws Exception {
+    save(program(), 7);
+    try (HeldShards held = new HeldShards(); EncryptedShards encrypted = start(program(), held)) {
+      Files.writeString(file, "damaged");
+      await().until(() -> encrypted.report().equals(StorageReport.SAVED));
+      assertThat(shardAfterPowerCut(program())).isEqualTo(shard(7));
+      writeEncrypter("exit 1");
+      Files.delete(file);
+      assertNextReport(encrypted, ShardStorage.FAILED);
+    }
+  }
+
+  /** On a slow disk, the state is pending first. */
+  private static void assertNextReport(EncryptedShards encrypted, ShardStorage expected) {
+    assertThat(encrypted.report().state()).isIn(expected, ShardStorage.PENDING);
+    await().until(() -> encrypted.report().state() == expected);
+  }
+
+  private byte @Nullable [] shardAfterPowerCut(SealerSettings settings) throws IOException {
+    Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
+    return restoredShards(new SealerSettings(settings.current(), null, settings.keeperName(), copy)).copy(1);
   }
 
   @Test

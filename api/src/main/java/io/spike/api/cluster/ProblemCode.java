@@ -185,6 +185,11 @@ public enum ProblemCode {
       "Repair the Keeper's sealer.",
       "spike status --require-saved-shards"),
 
+  SEALER_KEY_CHANGED(Severity.WARNING,
+      "A Keeper's next start may get a key that does not open its saved shard.",
+      "Restart that Keeper while the cluster is unsealed, as 'sudo spike init install' does, or put the old key back.",
+      "spike status --require-saved-shards"),
+
   SEALED_AFTER_RESTART(Severity.WARNING,
       "After a restart of all servers, the cluster stays sealed until someone submits recovery shards.",
       "Set SPIKE_KEEPER_SEALER on the Keepers, or repair a sealer that fails.",

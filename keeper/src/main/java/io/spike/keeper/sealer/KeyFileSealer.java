@@ -21,14 +21,14 @@ final class KeyFileSealer extends BuiltInSealer {
 
   @Override
   byte[] encrypt(byte[] plaintext) throws IOException {
-    try (SecretBytes key = readKey()) {
+    try (SecretBytes key = readKey(keyFile)) {
       return Crypto.encrypt(key, header(), plaintext);
     }
   }
 
   @Override
   byte[] decrypt(byte[] ciphertext) throws IOException {
-    try (SecretBytes key = readKey()) {
+    try (SecretBytes key = readKey(keyFile)) {
       return Crypto.decrypt(key, header(), ciphertext, 0);
     } catch (DecryptionException e) {
       throw new IOException("the key in " + keyFile + " is not the one that encrypted the file, or the file is damaged",
@@ -36,7 +36,7 @@ final class KeyFileSealer extends BuiltInSealer {
     }
   }
 
-  private SecretBytes readKey() throws IOException {
+  static SecretBytes readKey(Path keyFile) throws IOException {
     byte[] text = SmallFiles.readTrimmed(keyFile, "the key file");
     byte[] key;
     try {

@@ -31,12 +31,19 @@ class AutoUnsealIT {
     try (TestCluster cluster = TestCluster.asInProduction(data, 1, FeatureLevel.NEWEST)) {
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
       String secret = "{\"path\":\"db\",\"values\":{\"v\":\"x\"}}";
+      awaitStorage(cluster, ShardStorage.MEMORY_ONLY);
       assertThat(pilot.post(SECRETS, secret).header("X-Spike-Reason")).isEqualTo("shards-not-exported");
       cluster.useSealers(index -> new SealerSettings(new SealerAddress.KeyFile(key), null, "keeper-" + index,
           data.resolve("shards-" + index)));
       restartKeepers(cluster);
       awaitStorage(cluster, ShardStorage.SAVED);
       assertThat(pilot.post(SECRETS, secret).status()).isEqualTo(200);
+
+      byte[] firstKey = Files.readAllBytes(key);
+      Files.write(key, Base64.getEncoder().encode(Crypto.random(32)));
+      assertThat(pilot.get("/v1/cluster").body()).contains("\"sealer-key-changed\"", "\"storage\":\"key-changed\"");
+      Files.write(key, firstKey);
+      assertThat(pilot.get("/v1/cluster").body()).doesNotContain("key-changed");
 
       Files.move(key, hiddenKey);
       assertThat(pilot.post("/v1/operator/rotate", "{\"key\":\"root\",\"dropOldRecovery\":true}").status())

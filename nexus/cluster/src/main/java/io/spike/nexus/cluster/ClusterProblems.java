@@ -122,8 +122,12 @@ final class ClusterProblems {
         found.add(ProblemCode.KEEPER_SEALER_FAILING, keeper.name(),
             Objects.requireNonNullElse(keeper.reason(), storage.wire()));
       }
-      // A Keeper that has not responded is already listed, and may well have a sealer.
-      if (storage == ShardStorage.SAVED || keeper.state() == KeeperState.UNKNOWN
+      if (storage == ShardStorage.KEY_CHANGED) {
+        found.add(ProblemCode.SEALER_KEY_CHANGED, keeper.name(),
+            Objects.requireNonNullElse(keeper.reason(), storage.wire()));
+      }
+      // A Keeper that has not responded, or whose key has changed, is already listed and may well have its shard.
+      if (storage == ShardStorage.SAVED || storage == ShardStorage.KEY_CHANGED || keeper.state() == KeeperState.UNKNOWN
           || keeper.state() == KeeperState.UNREACHABLE) {
         mayHaveSaved++;
       }

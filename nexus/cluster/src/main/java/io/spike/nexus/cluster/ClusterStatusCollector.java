@@ -90,25 +90,38 @@ public final class ClusterStatusCollector {
     List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
         Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     // Before initialization no node watches the Keepers.
-    return describe(peers, isInitialized() ? List.of() : keepers.fetchStates());
+    return isInitialized()
+        ? describe(peers, List.of(),
+            keepers.refreshStorage(findKeeperWatcher(peers, findLeader(peers)).keeperStorage(), PEER_TIMEOUT))
+        : describe(peers, keepers.fetchStates(), List.of());
   }
 
   /** The problems according to these reports. Contacts no other server. */
   public List<ClusterProblem> findProblems(List<PeerReport> peers) {
     return peers.isEmpty()
         ? List.of(ProblemCode.STATUS_INCOMPLETE.toProblem(List.of(), false))
-        : Objects.requireNonNull(describe(peers, List.of()).problems());
+        : Objects.requireNonNull(
+            describe(peers, List.of(), findKeeperWatcher(peers, findLeader(peers)).keeperStorage()).problems());
   }
 
   private boolean isInitialized() {
     return node.logState().cluster() != null || raft.historyStatus().initialized();
   }
 
-  private ClusterAnswer describe(List<PeerReport> peers, List<KeeperState> keepersBeforeInitialization) {
+  private static long highestTerm(List<PeerReport> peers) {
+    return peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
+  }
+
+  private static Optional<PeerReport> findLeader(List<PeerReport> peers) {
+    return peers.stream()
+        .filter(peer -> peer.reachable() && peer.role() == Role.LEADER && peer.term() == highestTerm(peers))
+        .findFirst();
+  }
+
+  private ClusterAnswer describe(List<PeerReport> peers, List<KeeperState> keepersBeforeInitialization,
+      List<StorageReport> watchedStorage) {
     Optional<String> leader = node.leaderName();
-    long highestTerm = peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
-    Optional<PeerReport> leaderReport = peers.stream().filter(peer -> peer.reachable() && peer.role() == Role.LEADER)
-        .filter(peer -> peer.term() == highestTerm).findFirst();
+    Optional<PeerReport> leaderReport = findLeader(peers);
     long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterStatusCollector::peerClockNanos)
         .sorted().toArray();
     long median = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
@@ -118,7 +131,7 @@ public final class ClusterStatusCollector {
     NodeStatus watcher = findKeeperWatcher(peers, leaderReport);
     List<KeeperState> keeperStates = initialized ? watcher.keeperStates() : keepersBeforeInitialization;
     List<StorageReport> keeperStorage = initialized
-        ? watcher.keeperStorage()
+        ? watchedStorage
         : IntStream.rangeClosed(1, keepers.size()).mapToObj(keepers::storage).toList();
     String advice = BootstrapAdvice.of(initialized, history, keeperStates, keepers.names());
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
@@ -131,7 +144,7 @@ public final class ClusterStatusCollector {
     ClusterAnswer status = new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()),
         initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
-        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm,
+        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm(peers),
         RootKeyReport.status(cluster, stored.holders),
         backupStatus.get().orElse(null), stored.growth, origin.map(HistoryOrigin::id).orElse(null),
         origin.filter(HistoryOrigin::isRehearsal).isPresent(), stored.upgrade,
