@@ -28,10 +28,10 @@ public final class BackupDisk {
 
   /**
    * Why the backups are not safe in {@code target}, as a clause. A path that does not exist counts as its nearest
-   * ancestor. Blocks while either file system hangs.
+   * ancestor. Blocks, until interrupted, while either file system hangs.
    */
   public static Optional<String> findRisk(Path target, Path dataDirectory) throws IOException {
-    return new BackupDisk(Path.of("/sys")).compare(mountOf(target), mountOf(dataDirectory))
+    return MountCalls.call(() -> new BackupDisk(Path.of("/sys")).compare(mountOf(target), mountOf(dataDirectory)))
         .map(risk -> target + " " + risk);
   }
 

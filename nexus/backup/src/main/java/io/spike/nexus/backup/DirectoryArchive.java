@@ -51,6 +51,7 @@ record DirectoryArchive(Path directory) implements SegmentArchive {
     if (!Files.isDirectory(directory)) {
       throw new IOException("archive directory " + directory + " does not exist");
     }
+    Mount.requireMounted(Mount.FSTAB, directory);
     if (name.contains("/")) {
       throw new IOException("'" + name + "' is not the name of an archived segment");
     }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * Stores backups in an existing directory, such as a mount shared by all nodes. Partial copies left by a crash are
- * listed under their own names, so that they can be deleted.
+ * listed under their own names, so that they can be deleted. A caller can be interrupted even if the mount hangs.
  */
 record DirectoryTarget(Path directory) implements BackupTarget {
 
@@ -27,6 +27,10 @@ record DirectoryTarget(Path directory) implements BackupTarget {
 
   @Override
   public Map<String, String> listTags(String prefix, String after) throws IOException {
+    return MountCalls.call(() -> readTags(prefix, after));
+  }
+
+  private Map<String, String> readTags(String prefix, String after) throws IOException {
     requireExists();
     String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     Map<String, String> tags = new TreeMap<>();
@@ -63,10 +67,15 @@ record DirectoryTarget(Path directory) implements BackupTarget {
     if (!Files.isDirectory(directory)) {
       throw new IOException("backup directory " + directory + " does not exist");
     }
+    Mount.requireMounted(Mount.FSTAB, directory);
   }
 
   @Override
   public void requireWritable() throws IOException {
+    MountCalls.run(this::checkWritable);
+  }
+
+  private void checkWritable() throws IOException {
     requireExists();
     if (!Files.isWritable(directory)) {
       throw new IOException("backup directory " + directory + " is not writable by this node");
@@ -75,14 +84,25 @@ record DirectoryTarget(Path directory) implements BackupTarget {
 
   @Override
   public void putBytes(String name, byte[] content, Duration timeout) throws IOException {
-    requireWritable();
-    Path partial = directory.resolve(name + PARTIAL);
-    createFolder(folderOf(name));
-    try {
-      publish(Files.write(partial, content), name);
-    } finally {
-      Files.deleteIfExists(partial);
-    }
+    write(name, partial -> Files.write(partial, content));
+  }
+
+  private interface Content {
+    void writeTo(Path file) throws IOException;
+  }
+
+  private void write(String name, Content content) throws IOException {
+    MountCalls.run(() -> {
+      checkWritable();
+      Path partial = directory.resolve(name + PARTIAL);
+      createFolder(folderOf(name));
+      try {
+        content.writeTo(partial);
+        publish(partial, name);
+      } finally {
+        Files.deleteIfExists(partial);
+      }
+    });
   }
 
   /** Never creates the target itself, which would hide that it has just disappeared. */
@@ -113,13 +133,7 @@ record DirectoryTarget(Path directory) implements BackupTarget {
 
   @Override
   public void put(String name, Path file) throws IOException {
-    Path partial = directory.resolve(name + PARTIAL);
-    try {
-      Files.copy(file, partial, StandardCopyOption.REPLACE_EXISTING);
-      publish(partial, name);
-    } finally {
-      Files.deleteIfExists(partial);
-    }
+    write(name, partial -> Files.copy(file, partial, StandardCopyOption.REPLACE_EXISTING));
   }
 
   /** Renames a complete file durably. */
@@ -131,11 +145,11 @@ record DirectoryTarget(Path directory) implements BackupTarget {
 
   @Override
   public InputStream get(String name) throws IOException {
-    return Files.newInputStream(directory.resolve(name));
+    return MountCalls.open(directory.resolve(name));
   }
 
   @Override
   public void delete(String name) throws IOException {
-    Files.deleteIfExists(directory.resolve(name));
+    MountCalls.run(() -> Files.deleteIfExists(directory.resolve(name)));
   }
 }

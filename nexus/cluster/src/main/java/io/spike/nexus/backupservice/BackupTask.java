@@ -282,6 +282,8 @@ public final class BackupTask implements AutoCloseable {
     if ((Instant.now().isBefore(due) && !isRepairDue()) || waitsForRotation() || !isBackupNode(unsealed)) {
       return;
     }
+    // Outside the backoff, so that backups begin as soon as a late mount appears.
+    catalog.target().requireWritable();
     retries.run(() -> createBackup(catalog));
     refresh(catalog);
   }
