@@ -114,6 +114,31 @@ class AuditExportIT {
   }
 
   @Test
+  void filteredExportSendsOnlyMatchingRecordsOnce() throws Exception {
+    String from = newestPosition();
+    spike("secret put tenants/glass/root v=1");
+    spike("secret put tenants/glass/other v=1");
+    read("tenants/glass/other", 1);
+    read("tenants/glass/root", 2);
+    Path file = directory.resolve("reads.jsonl");
+    String[] filter = {"--path", "tenants/glass/root", "--operation", "secret get"};
+    spike("tenant seal glass");
+    assertThat(export(file.toString(), "state", from, filter).status()).isEqualTo(INCOMPLETE);
+    spike("tenant unseal glass");
+
+    await().atMost(TIMEOUT).until(() -> export(file.toString(), "state", from, filter).status() == 0);
+    String sent = Files.readString(file);
+    assertThat(sent.split("\"operation\":\"secret get\"", -1)).hasSize(3);
+    assertThat(sent).doesNotContain("other", "SecretWritten");
+    export(file.toString(), "state", from, filter).orFail();
+    assertThat(file).hasContent(sent);
+
+    Path writes = directory.resolve("writes.jsonl");
+    export(writes.toString(), "writes", from, "--prefix", "tenants/glass/o", "--operation", "secret put").orFail();
+    assertThat(Files.readAllLines(writes)).singleElement().asString().contains("SecretWritten", "other");
+  }
+
+  @Test
   @Tag("nightly")
   void rsyslogReceivesEveryRecordOverMutualTls() throws Exception {
     Path certificate = directory.resolve("certificate.pem");

@@ -45,7 +45,8 @@ final class Status extends ClusterVerb {
         .named("status", "", "Show the cluster's problems, nodes, leader, seal state and Keepers.",
             "Exits with 6 if the cluster serves no reads, and with 2 if no node responds." + "\n\nExamples:"
                 + "\n  spike status --check" + "\n  spike status -f json")
-        .with(Flag.toggle("exit with 10 for any other problem that the nodes' SPIKE_ACCEPTED_PROBLEMS does not list",
+        .with(Flag.toggle(
+            "print only the problems, and exit with 10 for any that the nodes' SPIKE_ACCEPTED_PROBLEMS does not list",
             CHECK))
         .with(Flag.toggle("exit with 10 unless every Keeper has saved its shard with a sealer", REQUIRE_SAVED)));
   }
@@ -59,7 +60,8 @@ final class Status extends ClusterVerb {
       new Renderer(console.out(), format)
           .print(RawJson.of(Codecs.of(ClusterAnswer.class).encode(cluster.withProblems(problems.all()))), () -> {
             problems.print(console.out());
-            printTable(console.out(), cluster);
+            if (!parsed.has(CHECK))
+              printTable(console.out(), cluster);
           });
       if (problems.hasOutage())
         return ExitCode.NOT_READY;
@@ -80,7 +82,7 @@ final class Status extends ClusterVerb {
   }
 
   private static void printTable(PrintStream out, ClusterAnswer cluster) {
-    out.print("Cluster   " + orDash(cluster.clusterId()) + initializationSuffix(cluster) + "\n");
+    out.print("\nCluster   " + orDash(cluster.clusterId()) + initializationSuffix(cluster) + "\n");
     if (cluster.history() != null)
       out.println("History   " + cluster.history() + (cluster.rehearsal()
           ? " (REHEARSAL: changes no rotation target, backup target, audit archive or Kubernetes Secret)"

@@ -66,8 +66,8 @@ record StatusProblems(List<ClusterProblem> all) {
     List<String> accepted = all.stream().filter(ClusterProblem::accepted).map(ClusterProblem::code).toList();
     if (!accepted.isEmpty())
       out.println("Accepted  " + String.join(", ", accepted));
-    out.print("\n");
     for (ClusterProblem problem : open) {
+      out.print("\n");
       out.println(String.format("%-9s %s: %s", problem.severity().toUpperCase(Locale.ROOT), problem.code(),
           problem.consequence()));
       for (String detail : problem.details())
@@ -76,7 +76,6 @@ record StatusProblems(List<ClusterProblem> all) {
       if (ProblemCode.fromWire(problem.code()).filter(ProblemCode::isAcceptable).isPresent())
         out.println(INDENT + "If this is deliberate, add the code to SPIKE_ACCEPTED_PROBLEMS on every node.");
       out.println(INDENT + "Next: " + problem.command());
-      out.print("\n");
     }
   }
 }

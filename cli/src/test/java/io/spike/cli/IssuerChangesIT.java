@@ -122,6 +122,13 @@ class IssuerChangesIT {
   }
 
   @Test
+  void newRoleIsReportedOnlyWithGroups() {
+    assertThat(run("auth role put ci plain --spiffe-id ID/a --bound-claim ref=a").err()).doesNotContain("may widen");
+    assertThat(run("auth role put ci team --spiffe-id ID/b --bound-claim ref=b --groups-claim groups").err())
+        .contains("may widen access");
+  }
+
+  @Test
   void removedSettingsAreListed() {
     run("auth role update ci deploy --max-ttl 2h --token-type batch --token-creation deny");
 

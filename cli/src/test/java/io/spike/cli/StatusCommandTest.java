@@ -80,6 +80,9 @@ class StatusCommandTest {
     assertThat(status(" --check", withProblem("critical", false)).exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(status(" --check", withProblem("critical", true)).exitCode()).isEqualTo(ExitCode.OK);
     assertThat(status(" --check", HEALTHY).exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(status(" --check", withProblem("critical", true)).out())
+        .isEqualTo("Problems  none\nAccepted  new-code\n");
+    assertThat(status(" --check", withProblem("critical", false)).out()).endsWith("Next: spike status\n");
   }
 
   @Test

@@ -61,11 +61,11 @@ public final class AuthEndpoints {
 
   /** Describe the caller. */
   public static final Endpoint<EmptyRequest, WhoAmIAnswer> WHOAMI = Endpoint
-      .get(Routes.WHOAMI, EmptyRequest.class, WhoAmIAnswer.class, "offer read");
+      .get(Routes.WHOAMI, EmptyRequest.class, WhoAmIAnswer.class, "capabilities read");
 
   /** List what the caller may do, in general or with one secret. */
   public static final Endpoint<CapabilitiesRequest, CapabilitiesResponse> CAPABILITIES = Endpoint
-      .read(Routes.CAPABILITIES, CapabilitiesRequest.class, CapabilitiesResponse.class, "offer read");
+      .read(Routes.CAPABILITIES, CapabilitiesRequest.class, CapabilitiesResponse.class, "capabilities read");
 
   /**
    * Create or replace an issuer. Tokens of a role become invalid if the role is removed, or if its SPIFFE ID or the

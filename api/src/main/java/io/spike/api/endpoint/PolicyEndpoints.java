@@ -117,7 +117,7 @@ public final class PolicyEndpoints {
 
   /** List the caller's own on-demand grants that contain a path, or lie inside it. */
   public static final Endpoint<AccessPathRequest, OnDemandGrantsResponse> LIST_OWN_ON_DEMAND = Endpoint
-      .read(Routes.LIMITED_ACCESS, AccessPathRequest.class, OnDemandGrantsResponse.class, "offer read")
+      .read(Routes.LIMITED_ACCESS, AccessPathRequest.class, OnDemandGrantsResponse.class, "capabilities read")
       .withAction("own");
 
   /** List each start of on-demand access that covers a path, or a part of it. */

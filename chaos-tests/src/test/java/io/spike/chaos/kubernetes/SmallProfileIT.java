@@ -83,7 +83,7 @@ class SmallProfileIT {
 
   /** Also waits for the continuous backup. The disk of the test machine may be nearly full. */
   private static void awaitNoProblems(Pods pods) {
-    eventually().untilAsserted(() -> assertThat(pods.run("spike status --check || true"))
+    eventually().untilAsserted(() -> assertThat(pods.run("spike status || true"))
         .containsPattern("Accepted .*zones-not-checked").containsPattern("no\\s+later\\s+changes")
         .doesNotContainPattern("(?m)^(OUTAGE|CRITICAL|WARNING|UNKNOWN) ++(?!disk-low:)"));
   }

@@ -5,6 +5,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.access.EscapedIds;
+import io.spike.cli.auditfilter.AuditSubject;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.TimeRangeFlags;

@@ -2,11 +2,11 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
-import io.spike.api.ResolveSubjectResponse;
+import io.spike.cli.auditfilter.AuditFilterFlags;
+import io.spike.cli.auditfilter.AuditSubject;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.EntryPosition;
-import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.export.EntryListing;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -27,16 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditQueryCommand extends ClusterVerb {
 
-  private static final String ACTOR = "--actor";
-  private static final String LOGIN = "--login";
-  private static final String PATH = "--path";
-  private static final String PREFIX = "--prefix";
-  private static final String TENANT = "--tenant";
-  private static final String OPERATION = "--operation";
-  private static final String OUTCOME = "--outcome";
-  private static final String POLICY = "--policy";
-  private static final String REQUEST = "--request";
-  private static final String NODE = "--node";
   private static final String FROM = "--from";
   private static final String TO = "--to";
   private static final String LIMIT = "--limit";
@@ -58,7 +48,7 @@ public final class AuditQueryCommand extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return WitnessCosigner.addTo(RowPrinter.addTo(TimeRangeFlags.addTo(Command.named("query", "",
+    return WitnessCosigner.addTo(RowPrinter.addTo(AuditFilterFlags.addTo(Command.named("query", "",
         "Search the audit log, newest first.",
         "Reads appear after about a second. Identical reads within a second may share one record with a count.",
         "--prove also writes the results to a file, with all other records in the same range of log entries",
@@ -69,20 +59,6 @@ public final class AuditQueryCommand extends ClusterVerb {
             + "\n  spike audit query --actor alice@example.com --since 1d"
             + "\n  spike audit query --outcome denied --since 1d --group-by actor"
             + "\n  spike audit query --kind SecretWritten --from 100" + "\n  spike audit query --follow -f json")
-        .with(Flag.value("SUBJECT", "filter by caller: one identity, spelled as in 'spike access grant'", ACTOR))
-        .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
-        .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
-        .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
-        .with(
-            Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT)
-                .allowingEmpty())
-        .with(Flag.value("WORDS", "filter by operation, such as 'secret get', or 'secret' for all secret operations",
-            OPERATION))
-        .with(Flag.value("OUTCOME", "filter by outcome: done, failed, denied or another error code", OUTCOME))
-        .with(Flag.value("NAME", "filter by the policy that allowed the request; TENANT/NAME for a tenant's policy",
-            POLICY))
-        .with(Flag.value("ID", "filter by request ID", REQUEST))
-        .with(Flag.value("NODE", "filter by the node that served the request; excludes successful writes", NODE))
         .with(Flag.value("POSITION", "first log entry to search", FROM))
         .with(Flag.value("POSITION", "last log entry to search", TO))
         .with(Flag.value("N", "maximum number of records; 0 for no limit", LIMIT).withDefault(LIMIT_DEFAULT))
@@ -115,19 +91,13 @@ public final class AuditQueryCommand extends ClusterVerb {
     int limit = parsed.number(LIMIT);
     if (limit < 0)
       throw CommandException.usage(LIMIT + " must be 0 or more.");
-    TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
+    AuditFilterFlags filters = new AuditFilterFlags(parsed);
     String group = parsed.value(GROUP_BY, parsed.has(COUNT) ? AuditQuery.ALL : "");
     if (!group.isEmpty() && !AuditQuery.GROUPS.contains(group))
       throw CommandException.usage(GROUP_BY + " must be one of " + String.join(", ", AuditQuery.GROUPS) + ".");
-    AuditSubject actor = parsed.has(ACTOR) ? AuditSubject.parse(parsed.value(ACTOR, "")) : AuditSubject.ANYONE;
     if (parsed.has(LIMIT) && !group.isEmpty())
       throw CommandException
           .usage(LIMIT + " cannot be used with " + COUNT + " or " + GROUP_BY + ", which count all records.");
-    AuditQuery.Builder filters = AuditQuery.builder().tenant(parsed.has(TENANT) ? parsed.value(TENANT, "") : null)
-        .path(parsed.value(PATH, "")).prefix(parsed.value(PREFIX, "")).operation(parsed.value(OPERATION, ""))
-        .outcome(parsed.value(OUTCOME, "")).policy(parsed.value(POLICY, "")).request(parsed.value(REQUEST, ""))
-        .node(parsed.value(NODE, "")).since(timeRange.since()).until(timeRange.until()).from(from.sequence())
-        .to(to.sequence()).limit(group.isEmpty() && limit < 1000 ? limit : 0).groupBy(group);
     String file = parsed.value(PROVE, "");
     WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
     if (file.isEmpty() && cosigner != WitnessCosigner.NONE)
@@ -136,8 +106,8 @@ public final class AuditQueryCommand extends ClusterVerb {
       throw CommandException.usage(PROVE + " covers all matching records and cannot be used with " + LIMIT + ", "
           + COUNT + " or " + GROUP_BY + ".");
     return client -> {
-      ResolveSubjectResponse subject = actor.resolve(client, parsed.value(LOGIN, ""));
-      AuditQuery query = filters.actor(subject.actor()).login(subject.login()).build();
+      AuditQuery query = filters.toQuery(client).toBuilder().from(from.sequence()).to(to.sequence())
+          .limit(group.isEmpty() && limit < 1000 ? limit : 0).groupBy(group).build();
       if (!file.isEmpty() && !query.actor().isEmpty() && !AuditSubject.isId(query.actor()))
         throw CommandException.usage(PROVE + " covers one SPIFFE ID or login pattern, and " + query.actor()
             + " can have several; find them with " + GROUP_BY + " actor or login, and prove each.");
@@ -163,8 +133,8 @@ public final class AuditQueryCommand extends ClusterVerb {
   private static Call prepareEntryCall(ParsedArguments parsed, Console console, Format format, EntryPosition from,
       EntryPosition to) throws CommandException {
     for (String flag : List.of(ENTRIES, KIND, FOLLOW)) {
-      parsed.rejectTogether(flag, ACTOR, LOGIN, PATH, PREFIX, TENANT, OPERATION, OUTCOME, POLICY, REQUEST, NODE,
-          "--since", "--until", LIMIT, COUNT, GROUP_BY, PROVE, "--witness");
+      parsed.rejectTogether(flag, AuditFilterFlags.NAMES.toArray(String[]::new));
+      parsed.rejectTogether(flag, LIMIT, COUNT, GROUP_BY, PROVE, "--witness");
     }
     parsed.rejectTogether(FOLLOW, TO);
     if (format == Format.YAML || format == Format.CSV)

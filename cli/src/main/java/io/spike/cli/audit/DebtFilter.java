@@ -5,6 +5,7 @@ import io.spike.api.ListNamesRequest;
 import io.spike.api.ResolveSubjectResponse;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
+import io.spike.cli.auditfilter.AuditSubject;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;

@@ -10,6 +10,7 @@ import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.cli.auditfilter.AuditSubject;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;

@@ -50,7 +50,7 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
   /** Prints the server's review of the change, and needs a confirmation if it removes something. */
   void replace(Issuer old, Issuer desired) throws CommandException {
     IssuersAnswer review = send(replacement(old, desired), true);
-    boolean removes = printChanges(review);
+    boolean removes = printChanges(review, onlyAddsRoles(old, desired));
     if (isDryRun())
       printOutcome(old, desired, review);
     else if (!removes || Confirmation.confirm(parsed, console, "Continue?"))
@@ -70,13 +70,19 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     return new IssuerWrite(desired, old.version());
   }
 
+  /** The server refuses a role that would get another subject's grant, but one with groups gets those of the groups. */
+  private static boolean onlyAddsRoles(Issuer old, Issuer desired) {
+    return desired.roles().containsAll(old.roles()) && desired.with(old.roles(), old.version()).equals(old)
+        && desired.roles().stream().allMatch(role -> old.roles().contains(role) || role.groupsClaim().isEmpty());
+  }
+
   /** Returns whether the change may remove a role or a condition. */
-  private boolean printChanges(IssuersAnswer review) {
+  private boolean printChanges(IssuersAnswer review, boolean onlyAddsRoles) {
     List<IssuerChange> changes = Objects.requireNonNullElse(review.changes(), List.of());
     List<IssuerChange> removals = changes.stream().filter(IssuerChange::removal).toList();
     if (!removals.isEmpty())
       printList("this change removes", removals);
-    if (review.mayWidenAccess())
+    if (review.mayWidenAccess() && !onlyAddsRoles)
       printList("this change may widen access", changes.stream().filter(change -> !change.removal()).toList());
     return !removals.isEmpty();
   }

@@ -1,6 +1,7 @@
 package io.spike.cli.export;
 
 import io.spike.api.Position;
+import io.spike.cli.auditfilter.AuditFilterFlags;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -32,10 +33,11 @@ public final class AuditExport extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return SinkOptions.addTo(Command.named("export", "<sink>",
+    return AuditFilterFlags.addTo(SinkOptions.addTo(Command.named("export", "<sink>",
         "Stream the audit log to a file, a syslog server or an HTTP endpoint.",
         "The sink is a file name, syslog+tls://host:6514 or https://host/path. It receives each log entry as a line",
         "of JSON, at least once. The state file records progress, so the next run resumes there.",
+        "With filters, it receives only the records that 'spike audit query' would find.",
         "Entries of a sealed tenant are sent after it is unsealed. Exits with 9 if the export is incomplete,\n"
             + "and reports what is missing on standard error." + "\n\nExample:"
             + "\n  spike audit export syslog+tls://siem.example.org:6514 --state export.state")
@@ -43,7 +45,7 @@ public final class AuditExport extends ClusterVerb {
         .with(Flag.value("POSITION",
             "start after this position if there is no state file yet (default: the start of the log)",
             FROM))
-        .with(Flag.toggle("exit at the end of the log instead of waiting for new entries", ONCE)));
+        .with(Flag.toggle("exit at the end of the log instead of waiting for new entries", ONCE))));
   }
 
   @Override
@@ -59,6 +61,7 @@ public final class AuditExport extends ClusterVerb {
           + "position.");
     Path stateFile = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
+    AuditFilterFlags filters = new AuditFilterFlags(parsed);
     Sink sink = new RetryingSink(new SinkOptions(parsed, console).createSink(name),
         once ? MAX_ATTEMPTS_WITH_ONCE : Long.MAX_VALUE, Duration.ofSeconds(1), console::notice);
     ExportCursor start = readCursor(stateFile, parsed);
@@ -66,6 +69,8 @@ public final class AuditExport extends ClusterVerb {
       try (sink) {
         AuditLogExporter exporter = new AuditLogExporter(client, sink, console::notice,
             cursor -> cursor.write(stateFile));
+        if (AuditFilterFlags.NAMES.stream().anyMatch(parsed::has))
+          exporter.setFilter(new EntryFilter(client, filters.toQuery(client), console::notice));
         if (start != null)
           exporter.resume(start);
         exporter.run(once);

@@ -34,6 +34,7 @@ final class AuditLogExporter {
   private final CursorStore cursorStore;
   private final MissingDetailsCounter missingDetails;
   private SealedTenantBacklog backlog;
+  private @Nullable EntryFilter filter;
   private @Nullable Position lastPosition;
   private @Nullable ExportCursor savedCursor;
   private long nextSequence = 1;
@@ -59,6 +60,10 @@ final class AuditLogExporter {
 
   void startAt(long sequence) {
     nextSequence = sequence;
+  }
+
+  void setFilter(EntryFilter filter) {
+    this.filter = filter;
   }
 
   void resume(ExportCursor cursor) {
@@ -88,7 +93,8 @@ final class AuditLogExporter {
       Thread.currentThread().interrupt();
       interruption = once ? "interrupted before the end of the log" : "";
     }
-    String missing = Stream.of(interruption, backlog.summary(), missingDetails.summary())
+    String missing = Stream
+        .of(interruption, backlog.summary(), filter == null ? missingDetails.summary() : filter.summary())
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
     if (!missing.isEmpty())
@@ -107,10 +113,21 @@ final class AuditLogExporter {
       if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !hasConnected
           || once)
         throw e;
-      notices.accept("the log is unavailable, retrying: " + e.getMessage());
-      Thread.sleep(POLL_INTERVAL);
-      return false;
+      prepareRetry(e);
+    } catch (EntryFilter.NotSearchableException e) {
+      if (once)
+        throw new IOException(e.getMessage(), e);
+      prepareRetry(e);
     }
+    return false;
+  }
+
+  private void prepareRetry(RuntimeException failure) throws InterruptedException {
+    notices.accept("the log is unavailable, retrying: " + failure.getMessage());
+    // The filter's query can fail after the backlog has released its entries.
+    if (filter != null && savedCursor != null)
+      resume(savedCursor);
+    Thread.sleep(POLL_INTERVAL);
   }
 
   private boolean sendNewEntries() throws IOException, CommandException, InterruptedException {
@@ -143,9 +160,10 @@ final class AuditLogExporter {
   }
 
   private void deliver(List<LogEntry> entries) throws IOException, InterruptedException {
-    if (!entries.isEmpty())
-      sink.send(entries);
-    entries.forEach(missingDetails::recordOutput);
+    List<LogEntry> selected = filter == null || entries.isEmpty() ? entries : filter.select(entries);
+    if (!selected.isEmpty())
+      sink.send(selected);
+    selected.forEach(missingDetails::recordOutput);
   }
 
   private void saveCursor() throws IOException, CommandException {

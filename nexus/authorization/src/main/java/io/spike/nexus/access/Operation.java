@@ -230,7 +230,7 @@ public enum Operation {
   /** List the blocked SPIFFE IDs. */
   BLOCKED_ID_LIST("blocked-id list", role(Role.SUPERUSER, Role.AUDITOR), NOBODY, AS_OF),
   /** Read what an API offers, and the caller's own capabilities. */
-  CAPABILITIES_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
+  CAPABILITIES_READ("capabilities read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Watch for changes; each change is authorized separately. */
   WATCH("watch", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read one node's state. */

@@ -1,4 +1,4 @@
-package io.spike.cli.audit;
+package io.spike.cli.auditfilter;
 
 import io.spike.api.ResolveSubjectRequest;
 import io.spike.api.ResolveSubjectResponse;
@@ -9,12 +9,12 @@ import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 
 /** The subject of an audit command, in any spelling of {@code spike access}. An empty one selects all records. */
-record AuditSubject(String text) {
+public record AuditSubject(String text) {
 
-  static final AuditSubject ANYONE = new AuditSubject("");
+  public static final AuditSubject ANYONE = new AuditSubject("");
 
   /** Rejects text that cannot be a subject. The server interprets all others. */
-  static AuditSubject parse(String text) throws CommandException {
+  public static AuditSubject parse(String text) throws CommandException {
     if (isLogin(text) || text.matches("[^:/]+@[^:/]+"))
       return new AuditSubject(text);
     try {
@@ -24,17 +24,17 @@ record AuditSubject(String text) {
     }
   }
 
-  static boolean isLogin(String text) {
+  public static boolean isLogin(String text) {
     return text.matches("(?!(?i)spiffe:)[^:]+:.+");
   }
 
   /** Whether the actor of a filter is one SPIFFE ID, and not a subject that the server resolves. */
-  static boolean isId(String actor) {
+  public static boolean isId(String actor) {
     return actor.startsWith("spiffe://");
   }
 
   /** The filter for a query that also has a login pattern, which may be empty. */
-  ResolveSubjectResponse resolve(SpikeClient client, String login) throws CommandException {
+  public ResolveSubjectResponse resolve(SpikeClient client, String login) throws CommandException {
     ResolveSubjectResponse own;
     if (text.isEmpty() || isId(text))
       own = new ResolveSubjectResponse(text, "", null);
