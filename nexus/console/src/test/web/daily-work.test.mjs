@@ -121,6 +121,7 @@ test("metadata can be edited, and a folder shows the expiry", async () => {
   await page.getByText("line 2 of the labels").waitFor();
   await page.getByLabel("Labels").fill("app=shop\n");
   await page.getByLabel("Valid until (UTC)").fill("2020-01-02T03:04:05");
+  await page.getByLabel("Renew this version by").fill("2019-05-06T07:08:09");
   await page.getByLabel("user", { exact: true }).check();
   await page.getByLabel("Lifetime").fill("soon");
   await button(page, "Save").click();
@@ -132,11 +133,12 @@ test("metadata can be edited, and a folder shows the expiry", async () => {
   await page.getByText("This secret is expired").waitFor();
   const { settings, secret } = JSON.parse(await call("secrets/metadata/read", { path: `${FOLDER}labeled` }));
   assert.deepEqual(secret.attributes.labels, { app: "shop" });
+  assert.equal(secret.renewal.renewBy, "2019-05-06T07:08:09Z");
   assert.deepEqual([settings.nonSecretKeys, settings.deleteVersionAfter], [["user"], "720h0m0s"]);
 
   admin.requests.length = 0;
   await link(page, "daily").click();
-  await awaitRow(page, /^labeled Secret 1 .* 2020-01-02 03:04:05 expired/);
+  await awaitRow(page, /^labeled Secret 1 .* 2020-01-02 03:04:05 expired 2019-05-06 07:08:09 overdue/);
   await inspect(page, "folder");
   assert.deepEqual(
     admin.requests.filter((path) => path.startsWith("/v1/secrets")),

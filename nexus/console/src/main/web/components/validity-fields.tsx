@@ -5,12 +5,12 @@ import { Input } from "./forms";
 
 type Attributes = Schema["SecretAttributes"];
 
-function toField(time?: string | null): string {
+export function toField(time?: string | null): string {
   return time ? toInput(Date.parse(time)) : "";
 }
 
 /** An unchanged field keeps the stored time, which may have a fraction of a second. */
-function fromField(text?: string, stored?: string | null): string | undefined {
+export function fromField(text?: string, stored?: string | null): string | undefined {
   if (!text) return undefined;
   return stored && fromInput(text) === fromInput(toField(stored)) ? stored : iso(fromInput(text));
 }

@@ -4,12 +4,13 @@ import { loadCapabilities } from "./caller";
 import { ApiError } from "./http";
 import { canonical, members } from "./json";
 import { checkNewPath } from "./paths";
+import { explicitRenewBy } from "./validity";
 
 type Metadata = Pick<
   Schema["ReadMetadataResponse"],
   "currentVersion" | "newestVersion" | "settings" | "rotation" | "managedKeys"
 > & {
-  secret: Pick<Schema["SecretInfo"], "revision" | "attributes">;
+  secret: Pick<Schema["SecretInfo"], "revision" | "attributes" | "renewal">;
 };
 
 const ABSENT: Metadata = {
@@ -107,8 +108,10 @@ export async function move(source: string, version: number, target: string, over
   );
   const settings = { ...from.settings, nonSecretKeys: marked?.length ? marked : undefined };
   const changesSettings = !same(settings, to.settings);
-  const changesAttributes = !same(attributes, old);
-  const writesAttributes = changesAttributes || attributes.type === "workload";
+  const renewBy = explicitRenewBy(from.secret.renewal);
+  const changesAttributes =
+    !same(attributes, old) || Boolean(renewBy && renewBy !== explicitRenewBy(to.secret.renewal));
+  const writesAttributes = changesAttributes || Boolean(renewBy) || attributes.type === "workload";
   if ((changesSettings || writesAttributes) && !may("secret terms")) {
     throw new Error(`you may not write the metadata of ${path}; that requires the level 'owner'`);
   }
@@ -146,7 +149,7 @@ export async function move(source: string, version: number, target: string, over
     await step<unknown>(
       `writing the values to ${path} failed${changesSettings ? " after its metadata was set" : ""}, and ${source} is unchanged`,
       writesAttributes
-        ? api.writeTyped({ path, attributes, revision }, members(data).length > 0 ? data : "{}")
+        ? api.writeTyped({ path, attributes, revision, renewBy }, members(data).length > 0 ? data : "{}")
         : api.write(path, data, to.currentVersion),
     );
   }

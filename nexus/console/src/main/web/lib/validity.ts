@@ -18,3 +18,8 @@ export function expiry({ attributes }: Schema["SecretDetails"], { state, expiryT
   const date = state === "live" ? attributes?.expirationDate : undefined;
   return date && (!expiryTime || Date.parse(date) < Date.parse(expiryTime)) ? date : expiryTime;
 }
+
+/** The renewal date, unless it comes from a certificate. */
+export function explicitRenewBy(renewal?: Schema["Renewal"] | null): string | undefined {
+  return (!renewal?.fromCertificate && renewal?.renewBy) || undefined;
+}

@@ -2,14 +2,16 @@ import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Checkbox, Input, TextArea } from "../components/forms";
 import { Facts, Panel } from "../components/layout";
+import { RenewBy } from "../components/renewal";
 import { Failure } from "../components/states";
-import { ValidityFields, withValidity } from "../components/validity-fields";
+import { fromField, toField, ValidityFields, withValidity } from "../components/validity-fields";
 import { Identity, Labels, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { canonical } from "../lib/json";
 import { useAction } from "../lib/load";
 import type { Params } from "../lib/route";
 import { sentence } from "../lib/text";
+import { explicitRenewBy } from "../lib/validity";
 import { keysOf, type SecretDialogProps, type SecretProps } from "./secret-context";
 
 type Stored = Schema["ReadMetadataResponse"];
@@ -38,6 +40,7 @@ export function Metadata(secret: SecretProps) {
           "Last read (UTC)": !asOf && time(readTime),
           "Valid from (UTC)": time(attributes?.notBefore),
           "Valid until (UTC)": time(attributes?.expirationDate),
+          "Renew by (UTC)": details.renewal?.renewBy && <RenewBy renewal={details.renewal} asOf={asOf} />,
           "Version lifetime": details.deleteVersionAfter,
           "Versions kept": details.maxVersions,
           "Check-and-set": details.casRequired && "Required",
@@ -76,9 +79,14 @@ function Editor({ details, capabilities, stored, onChanged, reload, onClose }: S
   const [secret, setSecret] = useState(stored.secret);
   const run = async (values: Params) => {
     const attributes = { ...withValidity(secret.attributes, values), labels: parseLabels(values.labels ?? "") };
-    if (canonical(JSON.stringify(attributes)) !== canonical(JSON.stringify(secret.attributes))) {
-      setSecret((await api.writeTyped({ path, attributes, revision: secret.revision })).secret);
+    const oldRenewBy = explicitRenewBy(secret.renewal);
+    const renewBy = fromField(values.renewBy, oldRenewBy);
+    const renewal = renewBy === oldRenewBy ? undefined : { renewBy, clearRenewBy: !renewBy };
+    if (renewal || canonical(JSON.stringify(attributes)) !== canonical(JSON.stringify(secret.attributes))) {
+      const written = (await api.writeTyped({ path, attributes, revision: secret.revision, ...renewal })).secret;
+      setSecret(written);
       reload();
+      if (renewBy && !explicitRenewBy(written.renewal)) throw new Error("to set a renewal date, upgrade all nodes");
     }
     const checked = keys.filter((_, index) => values[`key${index}`]);
     const nonSecretKeys = checked.filter((key) => !marked.includes(key));
@@ -96,6 +104,13 @@ function Editor({ details, capabilities, stored, onChanged, reload, onClose }: S
     <ActionDialog title="Edit metadata" submit="Save" run={run} onClose={onClose}>
       <TextArea label="Labels (key=value, one per line)" name="labels" defaultValue={labels.join("\n")} />
       <ValidityFields stored={stored.secret.attributes} />
+      <Input
+        label="Renew this version by (UTC); blocks no read"
+        name="renewBy"
+        type="datetime-local"
+        step={1}
+        defaultValue={toField(explicitRenewBy(stored.secret.renewal))}
+      />
       <Input
         label="Lifetime of new versions"
         name="lifetime"

@@ -2,6 +2,7 @@ import { AsOfBanner, AsOfPicker } from "../components/as-of";
 import { Checkbox, Filters, Input, Select } from "../components/forms";
 import { Badge, Heading, Panel } from "../components/layout";
 import { PathTabs } from "../components/path-tabs";
+import { DueSecrets, RenewBy } from "../components/renewal";
 import { Notice } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Labels, SecretLink, Time } from "../components/values";
@@ -23,8 +24,8 @@ export function SecretsPage({ route }: { route: Route }) {
   const { isAuditor, hasRole, folder, seesAudit, may } = useCaller();
   const isStartPage = Object.keys(route.params).length === 0;
   const params = { prefix: folder, ...route.params };
-  const { asOf, expires, selector } = route.params;
-  const Listing = expires || selector || isAuditor ? Matches : Names;
+  const { asOf, due, expires, selector } = route.params;
+  const Listing = due || expires || selector || isAuditor ? Matches : Names;
   // Someone whose folder is still empty cannot open it, and so starts from the root.
   const mayCreate = useLoad(
     params.prefix,
@@ -55,6 +56,7 @@ export function SecretsPage({ route }: { route: Route }) {
       </Heading>
       <AsOfBanner route={route} />
       {isStartPage && may("cluster read") && <ProblemSummary />}
+      {isStartPage && folder && <DueSecrets prefix={folder} />}
       {isStartPage && seesAudit && <OpenIncidents />}
       {!hasRole && !asOf && <OnDemandGrants />}
       {!asOf && <PathTabs of={{ prefix: params.prefix }} current="contents" />}
@@ -66,10 +68,12 @@ export function SecretsPage({ route }: { route: Route }) {
           name="expires"
           options={{ "": "Any time", "1d": "Within a day", "7d": "Within 7 days", "30d": "Within 30 days" }}
         />
+        <Checkbox label="Due for renewal" name="due" />
         <Checkbox label="Include deleted" name="deleted" />
       </Filters>
-      <Panel title={route.params.contains || expires || selector ? "Results" : "Contents"}>
-        {route.params.contains?.trim() ? <WordMatches params={params} /> : <Listing params={params} />}
+      <Panel title={route.params.contains || due || expires || selector ? "Results" : "Contents"}>
+        {due && route.params.contains?.trim() && <Notice tone="info">A search for due secrets ignores words.</Notice>}
+        {!due && route.params.contains?.trim() ? <WordMatches params={params} /> : <Listing params={params} />}
       </Panel>
     </>
   );
@@ -131,6 +135,7 @@ function Names({ params }: { params: Params }) {
         Version: ({ summary }) => summary?.version,
         "Updated (UTC)": ({ summary }) => summary && <Time value={summary.lastUpdated} />,
         "Expires (UTC)": ({ summary }) => summary && <Expiry time={summary.expiryTime} asOf={asOf} />,
+        "Renew by (UTC)": ({ summary }) => <RenewBy renewal={summary?.renewal} asOf={asOf} />,
       }}
     />
   );
@@ -138,7 +143,7 @@ function Names({ params }: { params: Params }) {
 
 /** Searches metadata. Auditors may do this, although they may not list names. */
 function Matches({ params }: { params: Params }) {
-  const { prefix, selector, expires, deleted, asOf } = params;
+  const { prefix, selector, expires, due, deleted, asOf } = params;
   return (
     <>
       {deleted && <Notice tone="info">This search covers only secrets with a live version.</Notice>}
@@ -146,7 +151,7 @@ function Matches({ params }: { params: Params }) {
         input={params}
         fetch={async (after, limit, signal) => {
           const expiresBefore = expires ? iso(Date.now() + period(expires)) : undefined;
-          const request = { prefix, selector, expiresBefore, after, limit };
+          const request = { prefix, selector, expiresBefore, due: Boolean(due), after, limit };
           const { secrets, next, skippedTenants } = await api.search(request, { signal, asOf: asOfHeader(asOf) });
           return { items: secrets, next, gaps: toGaps(skippedTenants) };
         }}
@@ -161,6 +166,7 @@ function Matches({ params }: { params: Params }) {
           Labels: (secret) => <Labels labels={secret.attributes.labels} />,
           "Updated (UTC)": (secret) => <Time value={secret.lastUpdated} />,
           "Expires (UTC)": ({ expiryTime }) => (expiryTime ? <Time value={expiryTime} /> : "Never"),
+          "Renew by (UTC)": ({ renewal }) => <RenewBy renewal={renewal} asOf={asOf} />,
         }}
       />
     </>

@@ -48,10 +48,16 @@ public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode
    * @param lastUpdated when that version or the metadata last changed
    * @param expiryTime the earlier of the expiration date and the expiry of that version; null if there is neither
    * @param managed whether a rotation rule writes some of its keys
+   * @param renewal when that version should be replaced; null if there is no such date
    */
   @Json
   public record Summary(long version, Instant lastUpdated, @OmitEmpty @Nullable Instant expiryTime,
-      @OmitEmpty boolean managed) {
+      @OmitEmpty boolean managed, @OmitEmpty @Nullable Renewal renewal) {
+
+    /** Of a secret without a renewal date. */
+    public Summary(long version, Instant lastUpdated, @Nullable Instant expiryTime, boolean managed) {
+      this(version, lastUpdated, expiryTime, managed, null);
+    }
 
     /** Of a secret without managed keys. */
     public Summary(long version, Instant lastUpdated, @Nullable Instant expiryTime) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param nonSecretKeys the keys whose values exposure reports ignore, sorted
  * @param rotation its rotation rule and status; null if it has none
  * @param managedKeys the keys that its own or another secret's rotation rule writes, sorted
+ * @param renewal when its current version should be replaced; null if there is no such date
  */
 @Json
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
@@ -35,13 +36,22 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
     @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata,
     @OmitEmpty @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
     @OmitEmpty List<String> nonSecretKeys, @OmitEmpty @Nullable Rotation rotation,
-    @OmitEmpty List<String> managedKeys) {
+    @OmitEmpty List<String> managedKeys, @OmitEmpty @Nullable Renewal renewal) {
 
   public SecretDetails {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     versions = List.copyOf(versions);
     nonSecretKeys = List.copyOf(nonSecretKeys);
     managedKeys = List.copyOf(managedKeys);
+  }
+
+  /** A secret without a renewal date. */
+  public SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime, Instant updatedTime,
+      @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter, Map<String, String> customMetadata,
+      @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
+      List<String> nonSecretKeys, @Nullable Rotation rotation, List<String> managedKeys) {
+    this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, casRequired, deleteVersionAfter,
+        customMetadata, attributes, versions, err, nonSecretKeys, rotation, managedKeys, null);
   }
 
   /** A secret without managed keys. */

@@ -255,6 +255,11 @@ public enum ProblemCode {
       "Look up the cause of each failed or overdue rule.",
       "spike secret rotation list"),
 
+  SECRETS_EXPIRING(Severity.WARNING,
+      "Some stored certificates, keys or other secrets have expired, or soon will.",
+      "Store a new value for each, move its date, or delete it.",
+      "spike secret list --due"),
+
   RISKY_POLICIES(Severity.WARNING,
       "Some policies probably grant other access than their authors meant.",
       "Replace each with the grant that lint suggests.",
@@ -289,8 +294,8 @@ public enum ProblemCode {
       "spike status --check"),
 
   TENANTS_NOT_CHECKED(Severity.UNKNOWN,
-      "A sealed tenant can have overdue rotation rules or risky policies without a warning.",
-      "Unseal the tenant, unless it should stay sealed.",
+      "A sealed or suspended tenant can have expiring secrets or other problems without a warning.",
+      "Unseal or resume the tenant, unless it should stay as it is.",
       "spike tenant list");
 
   /** How urgent a problem is. */
@@ -335,7 +340,8 @@ public enum ProblemCode {
     return switch (this) {
       case NO_BACKUP, BACKUP_ON_DATA_DISK, SEALED_AFTER_RESTART, NO_REDUNDANCY, ZONE_INDISPENSABLE,
           DISK_LOW,
-          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, RISKY_POLICIES, ISSUER_UNREACHABLE, REHEARSAL, ZONES_NOT_CHECKED,
+          UPGRADE_NOT_FINALIZED, ROTATION_FAILING, SECRETS_EXPIRING, RISKY_POLICIES, ISSUER_UNREACHABLE, REHEARSAL,
+          ZONES_NOT_CHECKED,
           KEEPER_NOT_CHECKED,
           TENANTS_NOT_CHECKED ->
         true;

@@ -134,6 +134,6 @@ public final class AttributeRules {
     return attributes.isValid(now)
         ? ""
         : "the secret is outside its validity period, so this version cannot be read now; change the period with "
-            + "'spike secret metadata put'";
+            + "'spike secret metadata put' and " + (attributes.isExpired(now) ? "--expiration-date" : "--not-before");
   }
 }

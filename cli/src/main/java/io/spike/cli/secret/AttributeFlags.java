@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags that change a secret's attributes: type, bound SPIFFE ID, labels, annotations and validity period.
+ * The flags that change a secret's attributes: type, bound SPIFFE ID, labels, annotations and validity period; and the renewal date.
  * Attributes that they do not name are kept.
  */
 final class AttributeFlags {
@@ -30,6 +30,7 @@ final class AttributeFlags {
   private static final String REMOVE_ANNOTATION = "--remove-annotation";
   private static final String NOT_BEFORE = "--not-before";
   private static final String EXPIRATION_DATE = "--expiration-date";
+  private static final String RENEW_BY = "--renew-by";
 
   private final ParsedArguments parsed;
   private final @Nullable SecretType type;
@@ -37,6 +38,7 @@ final class AttributeFlags {
   private final Map<String, String> annotations;
   private final @Nullable Instant notBefore;
   private final @Nullable Instant expirationDate;
+  private final @Nullable Instant renewBy;
 
   private AttributeFlags(ParsedArguments parsed) throws CommandException {
     Instant now = Instant.now();
@@ -46,6 +48,7 @@ final class AttributeFlags {
     this.annotations = pairs(parsed, ANNOTATION, REMOVE_ANNOTATION);
     this.notBefore = time(parsed, NOT_BEFORE, now);
     this.expirationDate = time(parsed, EXPIRATION_DATE, now);
+    this.renewBy = time(parsed, RENEW_BY, now);
   }
 
   static Command addTo(Command command) {
@@ -58,7 +61,9 @@ final class AttributeFlags {
         .with(Flag.value("TIME", "deny reads before a timestamp, a date or a time from now (2h); none clears it",
             NOT_BEFORE))
         .with(Flag.value("TIME", "deny reads from a timestamp, a date or a time from now (90d); none clears it",
-            EXPIRATION_DATE));
+            EXPIRATION_DATE))
+        .with(Flag.value("DATE", "report this value as due before a date or a time from now (90d), without denying "
+            + "reads; overrides a certificate's date; none clears it", RENEW_BY));
   }
 
   static Command addTypeTo(Command command, String description) {
@@ -68,7 +73,7 @@ final class AttributeFlags {
   /** Empty if none of the flags is given. */
   static Optional<AttributeFlags> of(ParsedArguments parsed) throws CommandException {
     for (String flag : List.of(TYPE, SPIFFE_ID, LABEL, REMOVE_LABEL, ANNOTATION, REMOVE_ANNOTATION, NOT_BEFORE,
-        EXPIRATION_DATE)) {
+        EXPIRATION_DATE, RENEW_BY)) {
       if (parsed.has(flag)) {
         // A second run would read another revision, and so send a different request.
         parsed.rejectTogether(flag, GlobalOptions.REQUEST_ID);
@@ -99,6 +104,16 @@ final class AttributeFlags {
   private static @Nullable Instant time(ParsedArguments parsed, String flag, Instant now) throws CommandException {
     String text = parsed.value(flag, "none");
     return text.equals("none") ? null : PointInTimeParser.parseFuture(flag, text, now);
+  }
+
+  /** Null unless the flags set a date. */
+  @Nullable
+  Instant renewBy() {
+    return renewBy;
+  }
+
+  boolean clearsRenewBy() {
+    return parsed.has(RENEW_BY) && renewBy == null;
   }
 
   SecretAttributes applyTo(SecretAttributes old) {

@@ -86,11 +86,15 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
         throw new CommandException(ExitCode.CONFLICT, CallErrors.casFailureMessage(old.version()));
       try (WriteTypedRequest request = new WriteTypedRequest(path, mergeAndValidate(old),
           data == null ? null : data.bytes(),
-          old.revision(), null, null)) {
+          old.revision(), null, null, flags.renewBy(), flags.clearsRenewBy())) {
         WriteTypedResponse response = client.call(SecretEndpoints.WRITE_TYPED, request);
         SecretInfo written = response.secret();
         if (!response.warning().isEmpty())
           console.notice(response.warning());
+        // Earlier releases ignore the field.
+        if (flags.renewBy() != null && written.explicitRenewBy() == null)
+          throw new CommandException(ExitCode.INCOMPLETE, "The renewal date was not set, but everything else was "
+              + "written. Upgrade all nodes, then set it with 'spike secret metadata put'.");
         // A future start is usually intended here, because the same command can set it.
         if (data != null && written.attributes().isExpired(Instant.now()))
           console.notice(AttributeRules.validityWarning(written.attributes(), Instant.now()));

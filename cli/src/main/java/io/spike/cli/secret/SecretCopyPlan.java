@@ -17,10 +17,13 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The copy of one secret, as planned from the state of both paths. It is carried out with check-and-set on that state.
@@ -164,7 +167,15 @@ record SecretCopyPlan(String source, String destination, ReviewedVersions review
   }
 
   private boolean changesAttributes() {
-    return !resultingAttributes().equals(destinationMetadata.secret().attributes());
+    return !resultingAttributes().equals(destinationMetadata.secret().attributes())
+        || (renewBy() != null && !Objects.equals(renewBy(), destinationMetadata.secret().explicitRenewBy()));
+  }
+
+  /** The date belongs to the source's current version. */
+  private @Nullable Instant renewBy() {
+    return withMetadata && (reviewed.source() == 0 || reviewed.source() == sourceMetadata.currentVersion())
+        ? sourceMetadata.secret().explicitRenewBy()
+        : null;
   }
 
   /** Writes the settings first, because a lifetime applies only to versions that are written after it is set. */
@@ -181,7 +192,7 @@ record SecretCopyPlan(String source, String destination, ReviewedVersions review
         throw concurrentChangeError(source, "copied");
       if (changesSettings())
         copySettings(client);
-      String warning = changesAttributes() || isSourceWorkloadSecret()
+      String warning = changesAttributes() || isSourceWorkloadSecret() || renewBy() != null
           ? writeWithAttributes(client, values)
           : values.writeTo(client, destination, destinationMetadata.currentVersion()).warning();
       if (!warning.isEmpty())
@@ -207,8 +218,7 @@ record SecretCopyPlan(String source, String destination, ReviewedVersions review
       throw concurrentChangeError(destination, "overwritten");
     byte[] data = values.json().isNull() ? RawJson.object(Map.of()) : values.json().bytes();
     try (WriteTypedRequest request = new WriteTypedRequest(destination, resultingAttributes(), data, latest.revision(),
-        null,
-        null)) {
+        null, null, renewBy(), false)) {
       return client.call(SecretEndpoints.WRITE_TYPED, request).warning();
     }
   }

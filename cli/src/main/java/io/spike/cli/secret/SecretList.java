@@ -34,7 +34,7 @@ public final class SecretList extends ClusterVerb {
         .named("list", "[folder]", "List all secret paths, or the contents of a folder.",
             "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
                 + "trailing slash."
-                + "\nWith --type, --selector or --expires-within, searches recursively and prints a table."
+                + "\nWith --type, --selector, --expires-within or --due, searches recursively and prints a table."
                 + "\n\nExamples:" + "\n  spike secret list tenants/acme -r"
                 + "\n  spike secret list tenants/acme -l app=shop --expires-within 30d")
         .with(Flag.toggle("list the folder recursively", "-r", RECURSIVE)));
@@ -54,7 +54,8 @@ public final class SecretList extends ClusterVerb {
     boolean recursive = arguments.isEmpty() || parsed.has(RECURSIVE);
     String folder = argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     if (SecretSearch.isRequested(parsed)) {
-      parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);
+      parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN,
+          SecretSearch.DUE);
       return SecretSearch.of(folder, parsed, console);
     }
     ListNamesRequest request = new ListNamesRequest(folder, recursive, "", parsed.has(DELETED), "", 0);

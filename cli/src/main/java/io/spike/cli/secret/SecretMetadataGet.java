@@ -2,6 +2,7 @@ package io.spike.cli.secret;
 
 import io.spike.api.AsOf;
 import io.spike.api.Limits;
+import io.spike.api.Renewal;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
@@ -126,6 +127,7 @@ public final class SecretMetadataGet extends ClusterVerb {
       metadata.add("customMetadata", details.customMetadata());
     if (details.attributes() != null)
       addAttributes(metadata, details.attributes());
+    addRenewal(metadata, details.renewal());
     return new Fields().add("versions", versions).add("metadata", metadata);
   }
 
@@ -135,6 +137,13 @@ public final class SecretMetadataGet extends ClusterVerb {
       fields.add("spiffeId", attributes.spiffeId());
     return fields.add("labels", attributes.labels()).add("annotations", attributes.annotations())
         .add("notBefore", attributes.notBefore()).add("expirationDate", attributes.expirationDate());
+  }
+
+  static Fields addRenewal(Fields fields, @Nullable Renewal renewal) {
+    return renewal == null
+        ? fields
+        : fields.add("renewBy", renewal.renewBy()).add("fromCertificate", renewal.fromCertificate()).add("dueTime",
+            renewal.dueTime());
   }
 
   private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldestVersion,
@@ -158,6 +167,11 @@ public final class SecretMetadataGet extends ClusterVerb {
       out.print("SPIFFE ID       : " + attributes.spiffeId() + "\n");
     printTime(out, "Not Before      : ", attributes.notBefore());
     printTime(out, "Expiration Date : ", attributes.expirationDate());
+    Renewal renewal = details.renewal();
+    if (renewal != null && renewal.renewBy() != null)
+      out.print("Renew By        : " + formatTime(renewal.renewBy())
+          + (renewal.fromCertificate() ? ", from a certificate" : "")
+          + (now != null && renewal.isDue(now) ? " (" + SecretSearch.dueState(renewal, now) + ")" : "") + "\n");
     printTime(out, "Last Read       : ", details.readTime());
     out.print(SEPARATOR_LINE);
     printEntries(out, "Labels", attributes.labels());

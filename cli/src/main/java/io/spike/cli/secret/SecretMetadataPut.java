@@ -41,7 +41,7 @@ public final class SecretMetadataPut extends ClusterVerb {
         .named("put", "<path>", "Update a secret's type, labels, validity period, version settings or custom metadata.",
             "Whatever you do not name stays as it is. Do not store secrets in labels, annotations or custom metadata.",
             "\nExamples:\n  spike secret metadata put app/db --max-versions 5 --custom-metadata owner=shop"
-                + "\n  spike secret metadata put app/db --label app=shop --expiration-date 90d")
+                + "\n  spike secret metadata put app/db --label app=shop --renew-by 90d")
         .with(Flag.value("N", "number of versions to keep, from the next write on; 0 unsets it", MAX_VERSIONS))
         .with(Flag.value("BOOL", "whether writes must use --cas: true or false", CAS_REQUIRED)
             .withChoices("true", "false"))

@@ -41,6 +41,7 @@ final class ExportSnapshot {
   private final boolean hasExplicitAsOf;
   private final AtomicLong totalBytes = new AtomicLong();
   private final AtomicInteger withCustomMetadata = new AtomicInteger();
+  private final AtomicInteger withRenewalDate = new AtomicInteger();
 
   ExportSnapshot(SpikeClient client, ExportSelection selection, Console console) throws CommandException {
     this.client = client.with(client.options().withAsOf(resolveStableAsOf(client, selection)));
@@ -91,11 +92,15 @@ final class ExportSnapshot {
         progress.advance(1);
       });
     }
-    if (withCustomMetadata.get() > 0)
-      console
-          .notice("not exporting the custom metadata of " + FolderOperations.formatSecretCount(withCustomMetadata.get())
-              + "; 'spike tenant export' and backups keep it");
+    reportOmitted("custom metadata", withCustomMetadata.get());
+    reportOmitted("renewal date", withRenewalDate.get());
     return secrets;
+  }
+
+  private void reportOmitted(String what, int secretCount) {
+    if (secretCount > 0)
+      console.notice("not exporting the " + what + " of " + FolderOperations.formatSecretCount(secretCount)
+          + "; 'spike tenant export' and backups keep it");
   }
 
   private static List<String> select(ExportSelection.Hierarchy hierarchy, List<String> paths)
@@ -172,6 +177,8 @@ final class ExportSnapshot {
     if (secret.hasCustomMetadata())
       withCustomMetadata.incrementAndGet();
     SecretInfo info = secret.info();
+    if (info.explicitRenewBy() != null)
+      withRenewalDate.incrementAndGet();
     return new SecretTree.Secret(path, info.attributes(), /* hasType= */ true, secret.data(), info.creationTimestamp(),
         info.lastUpdated());
   }

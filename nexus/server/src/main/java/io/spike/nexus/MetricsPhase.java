@@ -1,14 +1,13 @@
 package io.spike.nexus;
 
 import io.spike.api.wire.StandardError;
+import io.spike.nexus.check.ExpiryCheck;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.metrics.StorageMetrics;
 import io.spike.nexus.metrics.TenantCountMetric;
-import io.spike.nexus.secret.ExpirationScanner;
-import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
@@ -22,7 +21,7 @@ final class MetricsPhase {
   final Metrics metrics;
 
   MetricsPhase(Startup startup, ListenerTls tls, StoragePhase storage, ReplicationPhase replication,
-      MaintenancePhase maintenance, BackupPhase backups, ServicePhase services) {
+      MaintenancePhase maintenance, BackupPhase backups, ServicePhase services, ExpiryCheck expiry) {
     NexusConfig config = startup.config();
     StartedComponents components = startup.components();
     EventStore store = storage.store;
@@ -36,10 +35,7 @@ final class MetricsPhase {
     metrics.registerDroppedLogMessages(StandardError::dropped);
     metrics.registerStorage(new StorageMetrics(state, store.log(), replication.reserve, maintenance.storageMonitor));
     metrics.registerQuorumRounds(replication.reader::quorumRounds);
-    ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, new MetadataReader(store, startup.clock())),
-        isLeader);
-    metrics.registerExpiry(expiry);
-    scans.add(components.addTask(expiry.task().start()));
+    metrics.registerExpiry(new ExpiryMetrics(() -> isLeader.isMet() ? expiry.summaries() : List.of()));
     TenantCountMetric open = new TenantCountMetric("spike_incidents_open", "Number of a tenant's open incidents.",
         services.incidentMonitor::scanIncidents, isLeader);
     metrics.register(open);

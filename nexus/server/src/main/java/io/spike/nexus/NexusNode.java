@@ -5,6 +5,7 @@ import io.spike.identity.SvidSource;
 import io.spike.identity.http.MtlsServer;
 import io.spike.identity.http.PlainServer;
 import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.check.ExpiryCheck;
 import io.spike.nexus.checkpoint.CheckpointTask;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ScalingTask;
@@ -93,9 +94,10 @@ public final class NexusNode implements AutoCloseable {
     maintenance = new MaintenancePhase(startup, storage, replication, recording);
     BackupPhase backups = new BackupPhase(startup, storage, replication, keys);
     services = new ServicePhase(startup, storage, replication, recording, keys, maintenance, backups);
-    StatusPhase.start(startup, tls, storage, replication, recording, keys, maintenance, backups, services,
+    ExpiryCheck expiry = StatusPhase.start(startup, tls, storage, replication, recording, keys, maintenance, backups,
+        services,
         statusSources);
-    monitoring = new MetricsPhase(startup, tls, storage, replication, maintenance, backups, services);
+    monitoring = new MetricsPhase(startup, tls, storage, replication, maintenance, backups, services, expiry);
     listeners = new ListenerPhase(startup, tls, storage, replication, recording, services, monitoring.metrics);
   }
 

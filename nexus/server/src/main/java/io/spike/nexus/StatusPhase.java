@@ -4,6 +4,7 @@ import io.spike.api.cluster.ProblemCode;
 import io.spike.identity.ServerCertificate;
 import io.spike.nexus.backupservice.BackupDiskCheck;
 import io.spike.nexus.backupservice.EarlierBackupCheck;
+import io.spike.nexus.check.ExpiryCheck;
 import io.spike.nexus.check.NodeChecks;
 import io.spike.nexus.check.PolicyCheck;
 import io.spike.nexus.check.RotationCheck;
@@ -12,6 +13,7 @@ import io.spike.nexus.cluster.NodeProblem;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.ScalingTask;
 import io.spike.nexus.compromise.RecoveryProgress;
+import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
@@ -25,7 +27,8 @@ final class StatusPhase {
 
   private StatusPhase() {}
 
-  static void start(Startup startup, ListenerTls tls, StoragePhase storage, ReplicationPhase replication,
+  /** Returns the check whose results are also metrics. */
+  static ExpiryCheck start(Startup startup, ListenerTls tls, StoragePhase storage, ReplicationPhase replication,
       JournalPhase recording, KeyPhase keys, MaintenancePhase maintenance, BackupPhase backups, ServicePhase services,
       CompletableFuture<NodeState.Components> laterComponents) {
     InstantSource clock = startup.clock();
@@ -35,6 +38,9 @@ final class StatusPhase {
 
     RotationCheck rotationCheck = new RotationCheck(store, raft, new MetadataReader(store, clock), clock);
     components.addTask(rotationCheck.task().start());
+    ExpiryCheck expiryCheck = new ExpiryCheck(store, raft,
+        new ExpirationScanner(store, new MetadataReader(store, clock)));
+    components.addTask(expiryCheck.task().start());
     PolicyCheck policyCheck = new PolicyCheck(store, raft, services.domains);
     components.addTask(policyCheck.task().start());
     BackupDiskCheck backupDisk = new BackupDiskCheck(startup.config().backups(), startup.config().dataDirectory());
@@ -44,7 +50,7 @@ final class StatusPhase {
     components.addTask(earlierBackups.task().start());
     NodeChecks checks = new NodeChecks(replication.state,
         new NodeChecks.Sources(startup.identity(), tls.certificate(), keys.keepers, backups.task, backupDisk,
-            replication.continuous, maintenance.zones, rotationCheck,
+            replication.continuous, maintenance.zones, rotationCheck, expiryCheck,
             policyCheck, backups.holders, new RecoveryProgress(storage.store, backups.task),
             services.auth::unreachableKeySets, startup.taskFailures()));
     laterComponents.complete(new NodeState.Components(() -> Optional.of(raft.status()), keys.unsealing::sealedReason,
@@ -65,5 +71,6 @@ final class StatusPhase {
         () -> new BackupReport(backups.task.newestVerifiedFile(), earlierBackups.status()),
         services.upgrades::floorObstacle));
     components.addTask(checks.task().start());
+    return expiryCheck;
   }
 }

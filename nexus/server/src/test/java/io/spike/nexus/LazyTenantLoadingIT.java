@@ -36,7 +36,7 @@ class LazyTenantLoadingIT {
       cluster.awaitServing();
 
       EventStore store = cluster.node(0).store();
-      assertThat(new ExpirationScanner(store, new MetadataReader(store, Instant::now)).scan()).isEmpty();
+      assertThat(new ExpirationScanner(store, new MetadataReader(store, Instant::now)).scan().summaries()).isEmpty();
       URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
       try (InputStream in = metrics.toURL().openStream()) {
         assertThat(new String(in.readAllBytes(), UTF_8)).contains("spike_tenant_secrets{tenant=\"t4\"}");

@@ -62,11 +62,11 @@ final class AttributesFormat {
         decode(stored.hasUpdated(), stored.getUpdated()), stored.getVersion());
   }
 
-  private static SecretTerms.Time encode(Instant time) {
+  static SecretTerms.Time encode(Instant time) {
     return SecretTerms.Time.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()).build();
   }
 
-  private static @Nullable Instant decode(boolean present, SecretTerms.Time time) {
+  static @Nullable Instant decode(boolean present, SecretTerms.Time time) {
     return present ? Instant.ofEpochSecond(time.getSeconds(), time.getNanos()) : null;
   }
 

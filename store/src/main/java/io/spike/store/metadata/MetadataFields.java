@@ -34,6 +34,7 @@ public final class MetadataFields {
   private final SortedMap<Long, Long> expiries = new TreeMap<>();
   private final SecretAttributes attributes;
   private final SourceTimestamps sourceTimestamps;
+  private final @Nullable Instant renewBy;
 
   /**
    * The timestamps that a secret had where it was exported; null for those that are unknown.
@@ -46,6 +47,7 @@ public final class MetadataFields {
     this.message = message;
     attributes = message.hasAttributes() ? AttributesFormat.decode(message.getAttributes()) : SecretAttributes.NONE;
     sourceTimestamps = AttributesFormat.decode(message.getOrigin());
+    renewBy = AttributesFormat.decode(message.hasRenewBy(), message.getRenewBy().getTime());
     message.getLabelsList().forEach(label -> customMetadata.put(label.getName(), label.getValue()));
     message.getEndsList().forEach(end -> expiries.put(end.getVersion(), end.getTime()));
   }
@@ -201,6 +203,20 @@ public final class MetadataFields {
     return next.equals(attributes)
         ? this
         : new MetadataFields(message.toBuilder().setAttributes(AttributesFormat.encode(message.getAttributes(), next)));
+  }
+
+  /** The renewal date that was set for this version. Only one version has one. */
+  public Optional<Instant> renewBy(long version) {
+    return Optional.ofNullable(message.getRenewBy().getVersion() == version ? renewBy : null);
+  }
+
+  public MetadataFields withRenewBy(long version, Instant date) {
+    return new MetadataFields(message.toBuilder()
+        .setRenewBy(SecretTerms.RenewBy.newBuilder().setVersion(version).setTime(AttributesFormat.encode(date))));
+  }
+
+  public MetadataFields withoutRenewBy() {
+    return new MetadataFields(message.toBuilder().clearRenewBy());
   }
 
   public SourceTimestamps sourceTimestamps() {

@@ -1,6 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.AsOf;
+import io.spike.api.Renewal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
@@ -14,6 +15,7 @@ import io.spike.store.metadata.StoredLoginTest;
 import io.spike.store.secret.Secret;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,22 +26,29 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataReader {
 
   private static final int MAX_CACHED = 1000;
+  private static final int MAX_CACHED_CERTIFICATES = 10_000;
 
   private final EventStore store;
   private final InstantSource clock;
   /** Decrypted records by the sequence of their entry, least recently used first. Entries never change. */
-  private final Map<Long, MetadataFields> cache = new LinkedHashMap<>(16, 0.75f, true) {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Long, MetadataFields> eldest) {
-      return size() > MAX_CACHED;
-    }
-  };
+  private final Map<Long, MetadataFields> cache = newCache(MAX_CACHED);
+  /** Likewise for the certificates in versions. */
+  private final Map<Long, Optional<Renewal>> certificateCache = newCache(MAX_CACHED_CERTIFICATES);
 
   public MetadataReader(EventStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
+  }
+
+  private static <V> Map<Long, V> newCache(int maxSize) {
+    return Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+      private static final long serialVersionUID = 1L;
+
+      @Override
+      protected boolean removeEldestEntry(Map.Entry<Long, V> eldest) {
+        return size() > maxSize;
+      }
+    });
   }
 
   /** The time against which expiry is evaluated: the later of this node's clock and the log's. */
@@ -98,18 +107,27 @@ public final class MetadataReader {
     if (sequence == 0) {
       return MetadataFields.NONE;
     }
-    MetadataFields fields;
-    synchronized (cache) {
-      fields = cache.get(sequence);
-    }
+    MetadataFields fields = cache.get(sequence);
     if (fields == null) {
       // Decrypt outside the lock: a listing may need many records.
       fields = store.metadata().readSecretMetadata(sequence);
-      synchronized (cache) {
-        cache.put(sequence, fields);
-      }
+      cache.put(sequence, fields);
     }
     return fields;
+  }
+
+  private Optional<Renewal> certificatesIn(Secret.Version version) {
+    Optional<Renewal> found = certificateCache.get(version.sequence());
+    if (found == null) {
+      try {
+        found = LeafCertificates.read(store, version);
+      } catch (IllegalStateException _) {
+        // One damaged value must not fail a listing. The status reports it.
+        return Optional.empty();
+      }
+      certificateCache.put(version.sequence(), found);
+    }
+    return found;
   }
 
   /** Lookups for one request, on one thread. Each tenant's defaults are read once. Paths are inside the tenant. */
@@ -159,6 +177,11 @@ public final class MetadataReader {
             @Override
             public SecretState secret(String path) {
               return Snapshot.this.secret(tenant, path);
+            }
+
+            @Override
+            public Optional<Renewal> certificates(Secret.Version version) {
+              return certificatesIn(version);
             }
 
             @Override

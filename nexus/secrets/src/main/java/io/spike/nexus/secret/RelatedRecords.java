@@ -1,10 +1,11 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.Renewal;
 import io.spike.store.metadata.StoredLoginTest;
 import io.spike.store.secret.Secret;
 import java.util.Optional;
 
-/** The other records of a secret's tenant that rotation rules refer to, read on demand. Paths are inside the tenant. */
+/** The other records of a secret's tenant that its rotation rule and renewal date depend on, read on demand. Paths are inside the tenant. */
 public interface RelatedRecords {
   SecretState secret(String path);
 
@@ -13,4 +14,7 @@ public interface RelatedRecords {
 
   /** Empty for an earlier moment. */
   Optional<StoredLoginTest> loginTest(String path);
+
+  /** The renewal date of the leaf certificates in a version. */
+  Optional<Renewal> certificates(Secret.Version version);
 }

@@ -19,6 +19,7 @@ import io.spike.store.PageCursors;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -135,11 +136,21 @@ public final class SecretNames {
   public Result<Matches> search(Call call, String prefix, SecretFilter filter, String after, int limit)
       throws Exception {
     return reader.read(call, view -> {
-      SearchResultCollector search = new SearchResultCollector(call, view.state(), filter);
+      SearchResultCollector search = new SearchResultCollector(call, view.state(), filter,
+          path -> filter.due() && isInOtherClosedTenant(call, view, prefix, path));
       String next = page(call, view, new Query(prefix, true, "", false, after, limit), search).next;
       return new Matches(search.matches(), next,
           SearchResultCollector.skippedTenants(call, view.state(), store, prefix));
     });
+  }
+
+  /** Whether an operator's search across tenants has reached a closed one, which the cluster's status does not count. */
+  private static boolean isInOtherClosedTenant(Call call, ReadView view, String prefix, String path) {
+    String tenant = TenantPath.parse(path).tenant();
+    return call.principal().isAdministrator() && call.principal().scope().isEmpty()
+        && !prefix.startsWith(TENANT_PATH_PREFIX + tenant + SLASH)
+        && view.tenantNumber(tenant).map(view.state().tenants()::get)
+            .filter(found -> found.settings().isEnabled(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
   }
 
   /** A page of the rotation rules of secrets whose metadata the caller may read, deleted and destroyed secrets included. */
@@ -308,7 +319,8 @@ public final class SecretNames {
         return null;
       }
       SecretInfo info = secret.info(path);
-      return new Summary(info.version(), info.lastUpdated(), info.expiryTime(), !secret.managedKeys(path).isEmpty());
+      return new Summary(info.version(), info.lastUpdated(), info.expiryTime(), !secret.managedKeys(path).isEmpty(),
+          info.renewal());
     }
   }
 

@@ -335,7 +335,13 @@ public final class SecretService {
       return new Result<>(new Changed<>(committed.stateBefore(), ""), position);
     }
     SecretState after = metadata.secretAt(request.tenant(), request.path(), position.sequence());
-    return new Result<>(new Changed<>(after, managedKeyWarnings.ofWrite(request, committed)), position);
+    String renewalWarning = write.json() == null ? "" : RenewalRules.warning(after, after.currentVersionNumber());
+    return new Result<>(new Changed<>(after, join(managedKeyWarnings.ofWrite(request, committed), renewalWarning)),
+        position);
+  }
+
+  private static String join(String... warnings) {
+    return Stream.of(warnings).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
   }
 
   /** The controller sets a pending password at its target once it has written or read it. A revocation cannot wait. */
@@ -385,10 +391,9 @@ public final class SecretService {
     LogPosition position = awaitApplied(request, committed);
     Secret.Version version = writtenVersion(committed);
     SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
-    String warning = Stream.of(AttributeRules.validityWarning(secret.attributes(), Instant.now()),
-        kubernetesWarning(request.call(), secret, version, sentJson), managedKeyWarnings.ofWrite(request, committed))
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining("; "));
+    String warning = join(AttributeRules.validityWarning(secret.attributes(), Instant.now()),
+        kubernetesWarning(request.call(), secret, version, sentJson), managedKeyWarnings.ofWrite(request, committed),
+        RenewalRules.warning(secret, version.number()));
     return new Result<>(
         new VersionWithMetadata(secret.metadata(),
             new SecretState.Version(version, secret.describe(version).expiry(), false), null, warning),

@@ -1,6 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.Position;
+import io.spike.api.Renewal;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
@@ -101,6 +102,11 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
         .filter(expiry -> date == null || expiry.isBefore(date)).orElse(date);
   }
 
+  /** Null without a current version or a date. May decrypt that version. */
+  public @Nullable Renewal renewal() {
+    return RenewalRules.of(this, related::certificates).orElse(null);
+  }
+
   /** Describes the secret, whose full path is {@code path}. */
   public SecretInfo info(String path) {
     MetadataFields.SourceTimestamps origin = metadata.sourceTimestamps();
@@ -112,7 +118,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
         origin.updated() != null && unchangedSinceImport
             ? origin.updated()
             : Clocks.instant(Math.max(updatedTime(), metadata.updated())),
-        expiryTime());
+        expiryTime(), renewal());
   }
 
   /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */

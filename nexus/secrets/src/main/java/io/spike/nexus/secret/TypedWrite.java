@@ -25,15 +25,26 @@ import org.jspecify.annotations.Nullable;
  * @param revision the {@linkplain SecretState#revision revision} that the secret must have; empty for any
  * @param created the creation time to report if this request creates the secret; null for the actual time
  * @param updated likewise for the time of the last update
+ * @param renewBy the renewal date of the new version, or else of the current one; null for no change
+ * @param clearRenewBy whether to remove the renewal date that was set earlier
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, String revision,
-    @Nullable Instant created, @Nullable Instant updated) implements SecretWrite {
+    @Nullable Instant created, @Nullable Instant updated, @Nullable Instant renewBy,
+    boolean clearRenewBy) implements SecretWrite {
+
+  TypedWrite(SecretAttributes attributes, byte @Nullable [] json, String revision, @Nullable Instant created,
+      @Nullable Instant updated) {
+    this(attributes, json, revision, created, updated, null, false);
+  }
 
   @Override
   public void addToDigest(RequestDigest digest) {
     digest.addText("typed").add(MetadataFields.NONE.withAttributes(attributes).encode()).add(json).addText(revision)
         .addText(created).addText(updated);
+    if (renewBy != null || clearRenewBy) {
+      digest.addText("renew-by").addText(renewBy);
+    }
   }
 
   @Override
@@ -47,12 +58,17 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
     SecretState secret = context.secret();
     List<Mutation> mutations = new ArrayList<>();
     MetadataFields next = secret.metadata().withAttributes(attributes);
+    long nextVersion = secret.stored() == null ? 1 : secret.stored().highest() + 1;
+    if (renewBy != null) {
+      next = next.withRenewBy(json == null ? secret.currentVersionNumber() : nextVersion, renewBy);
+    } else if (clearRenewBy) {
+      next = next.withoutRenewBy();
+    }
     if (json != null) {
       mutations.add(context.newVersion(json));
       if (!secret.exists(NEWEST) && (created != null || updated != null)) {
         next = next.withSourceTimestamps(
-            new MetadataFields.SourceTimestamps(created, updated,
-                secret.stored() == null ? 1 : secret.stored().highest() + 1));
+            new MetadataFields.SourceTimestamps(created, updated, nextVersion));
       }
     }
     if (!next.equals(secret.metadata())) {
@@ -65,6 +81,10 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
     SecretState secret = context.secret();
     if (!revision.isEmpty() && !revision.equals(secret.revision())) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "the secret has changed since it was read; read it again and retry");
+    }
+    if (renewBy != null && json == null && secret.currentVersionNumber() == 0) {
+      throw Failure.badRequest("a renewal date belongs to a value, and the secret has no current version; "
+          + "write both with 'spike secret put --renew-by'");
     }
     if (json != null) {
       context.requireCasIfMandatory(!revision.isEmpty());

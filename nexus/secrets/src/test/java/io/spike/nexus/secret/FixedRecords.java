@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.Renewal;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredLoginTest;
@@ -23,5 +24,10 @@ record FixedRecords(Optional<StoredLoginTest> test) implements RelatedRecords {
   @Override
   public Optional<StoredLoginTest> loginTest(String path) {
     return test;
+  }
+
+  @Override
+  public Optional<Renewal> certificates(Secret.Version version) {
+    return Optional.empty();
   }
 }

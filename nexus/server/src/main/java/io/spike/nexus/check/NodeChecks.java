@@ -40,7 +40,7 @@ public final class NodeChecks {
   /** The components that are checked. */
   public record Sources(SvidSource identity, Optional<ServerCertificate> certificate, KeeperClient keepers,
       BackupTask backups, BackupDiskCheck backupDisk, ContinuousBackup continuousBackup, ZoneTask zones,
-      RotationCheck rotations,
+      RotationCheck rotations, ExpiryCheck expiry,
       PolicyCheck policies, HolderTask holders, RecoveryProgress recovery,
       IntSupplier unreachableIssuers, TaskFailures tasks) {}
 
@@ -85,6 +85,7 @@ public final class NodeChecks {
       checkLog(found);
       if (role == NodeRole.LEADER) {
         found.addAll(sources.rotations.problems());
+        found.addAll(sources.expiry.problems());
         found.addAll(sources.recovery.problems());
         found.addAll(sources.policies.problems());
         found.addAll(sources.holders.problems());

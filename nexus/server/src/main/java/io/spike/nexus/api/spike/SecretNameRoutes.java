@@ -81,7 +81,7 @@ public final class SecretNameRoutes {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
     Optional<SecretFilter> filter = request.selector().isEmpty() && request.expiresBefore() == null
         ? Optional.empty()
-        : Optional.of(new SecretFilter(null, LabelSelector.parse(request.selector()), request.expiresBefore()));
+        : Optional.of(new SecretFilter(null, LabelSelector.parse(request.selector()), request.expiresBefore(), false));
     return secrets.listKeys(call,
         new SecretNames.Query(request.prefix(), true, "", request.withDeleted(), request.after(), limit),
         SearchWords.parse(request.words()), filter);
@@ -104,7 +104,7 @@ public final class SecretNameRoutes {
           secret.metadata().customMetadata(),
           secret.attributes().equals(SecretAttributes.NONE) ? null : secret.attributes(), versions, null,
           secret.metadata().nonSecretKeys(), secret.rotation(path.fullPath()),
-          List.copyOf(secret.managedKeys(path.fullPath()).keySet())),
+          List.copyOf(secret.managedKeys(path.fullPath()).keySet()), secret.renewal()),
           found.position());
     }
   }

@@ -72,7 +72,9 @@ public final class TypedSecretRoutes {
         : Stream
             .of(SecretPaths.validationError(request.path()), AttributeRules.check(request.path(), request.attributes()),
                 AttributeRules.time("creationTimestamp", request.creationTimestamp()),
-                AttributeRules.time("lastUpdated", request.lastUpdated()))
+                AttributeRules.time("lastUpdated", request.lastUpdated()),
+                AttributeRules.time("renewBy", request.renewBy()),
+                request.renewBy() != null && request.clearRenewBy() ? "renewBy cannot be used with clearRenewBy" : null)
             .filter(Objects::nonNull).findFirst()
             .orElse(null);
   }
@@ -82,7 +84,7 @@ public final class TypedSecretRoutes {
     try {
       return secrets.writeTyped(call, TenantPath.parse(request.path()),
           new TypedWrite(Objects.requireNonNull(request.attributes()), json, request.revision(),
-              request.creationTimestamp(), request.lastUpdated()))
+              request.creationTimestamp(), request.lastUpdated(), request.renewBy(), request.clearRenewBy()))
           .map(changed -> new WriteTypedResponse(changed.state().info(request.path()), null,
               Stream.of(secrets.kubernetesWarning(call, changed.state(), json), changed.warning())
                   .filter(text -> !text.isEmpty()).collect(Collectors.joining("; "))));
@@ -95,7 +97,7 @@ public final class TypedSecretRoutes {
 
   private Result<SearchSecretsResponse> search(Call call, SearchSecretsRequest request) throws Exception {
     SecretFilter filter = new SecretFilter(request.type(), LabelSelector.parse(request.selector()),
-        request.expiresBefore());
+        request.expiresBefore(), request.due());
     return secrets.names()
         .search(call, request.prefix(), filter, request.after(),
             request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit())
