@@ -9,6 +9,7 @@ import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Header;
+import io.spike.store.log.StoreClosedException;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredLoginTest;
@@ -121,6 +122,8 @@ public final class MetadataReader {
     if (found == null) {
       try {
         found = LeafCertificates.read(store, version);
+      } catch (StoreClosedException e) {
+        throw e;
       } catch (IllegalStateException _) {
         // One damaged value must not fail a listing. The status reports it.
         return Optional.empty();
