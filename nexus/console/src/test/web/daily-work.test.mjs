@@ -153,6 +153,7 @@ test("a move keeps types and metadata, and overwrites only on request", async ()
   await call("secrets/metadata/write", { path, maxVersions: 7, nonSecretKeys: ["user"] });
   await put(target, '{"other":"value"}');
   const page = await open("source", '{"old":"version"}', TYPED);
+  await call("secrets/typed/write", { path, attributes, renewBy: "2099-01-02T03:04:05Z" });
   await button(page, "Move").click();
   await page.getByLabel("New path").fill(`${FOLDER}new/`);
   await button(page, "Move secret").click();
@@ -167,6 +168,7 @@ test("a move keeps types and metadata, and overwrites only on request", async ()
   await assert.rejects(stored("source"));
   const { settings, secret } = JSON.parse(await call("secrets/metadata/read", { path: target }));
   assert.deepEqual([secret.attributes, settings.maxVersions, settings.nonSecretKeys], [attributes, 7, ["user"]]);
+  assert.equal(secret.renewal.renewBy, "2099-01-02T03:04:05Z");
 
   await open("unbound", '{"k":"v"}');
   await button(page, "Move").click();

@@ -27,10 +27,12 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewal dates. The status covers the whole cluster, so these tests share a node only with each other. */
+@Tag("slow")
 class RenewalIT {
 
   private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
