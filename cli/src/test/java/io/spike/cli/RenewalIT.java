@@ -110,6 +110,7 @@ class RenewalIT {
     nexus.run("secret metadata put api/key --label app=shop", "secret move api/key api/moved");
     assertThat(out("secret list api --due")).containsPattern("api/moved +raw +overdue +never +2020-01-02")
         .hasLineCount(2);
+    assertThat(nexus.run("export api").err()).contains("not exporting the renewal date of 1 secret");
     assertThat(nexus.run("secret put api/moved key=two").err()).contains("renewal date no longer applies");
     assertThat(nexus.admin.details("api/moved").renewal()).isNull();
 
