@@ -80,6 +80,7 @@ class OperatorCommandsTest {
 
     nexus.respond(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
     assertThat(shell.run("operator shards export --force").exitCode()).isEqualTo(ExitCode.DENIED);
+    assertThat(shell.run("operator shards export --force").err()).contains("needs the recover role");
     assertThat(shards.resolve("spike.recovery.3.txt")).as("a failure keeps the old files").hasContent("old");
 
     nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");

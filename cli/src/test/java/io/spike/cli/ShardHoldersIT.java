@@ -68,6 +68,8 @@ class ShardHoldersIT {
 
   private String register(String name) {
     String fingerprint = gpg.generate(name);
+    assertThat(run("spike/pilot/role/superuser", "operator holders add " + name + " -", gpg.export(name), 3).err())
+        .contains("needs the recover role", "spike init certificate NAME --role recover");
     assertThat(holders("add " + name + " -", gpg.export(name))).contains(fingerprint);
     holders("confirm -", gpg.decrypt(holders("challenge " + name, "")));
     return fingerprint;

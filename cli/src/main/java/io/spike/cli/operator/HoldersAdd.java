@@ -4,7 +4,6 @@ import io.spike.api.AddHolderRequest;
 import io.spike.api.HoldersResponse;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.backup.PublicKeyFile;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -14,7 +13,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /** The {@code spike operator holders add} command. */
-final class HoldersAdd extends ClusterVerb {
+final class HoldersAdd extends RecoverVerb {
 
   private static final String REPLACE = "--replace";
   private static final String FORCE = "--force";

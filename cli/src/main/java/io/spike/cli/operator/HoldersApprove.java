@@ -4,7 +4,6 @@ import io.spike.api.ApproveHoldersRequest;
 import io.spike.api.EmptyRequest;
 import io.spike.api.HoldersResponse;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -13,7 +12,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator holders approve} command. */
-final class HoldersApprove extends ClusterVerb {
+final class HoldersApprove extends RecoverVerb {
 
   HoldersApprove() {
     super(/* write= */ true);

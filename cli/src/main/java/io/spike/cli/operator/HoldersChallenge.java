@@ -2,7 +2,6 @@ package io.spike.cli.operator;
 
 import io.spike.api.HolderChallengeRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -10,7 +9,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator holders challenge} command. */
-final class HoldersChallenge extends ClusterVerb {
+final class HoldersChallenge extends RecoverVerb {
 
   HoldersChallenge() {
     super(/* write= */ false);

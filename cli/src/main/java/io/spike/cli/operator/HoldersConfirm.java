@@ -2,7 +2,6 @@ package io.spike.cli.operator;
 
 import io.spike.api.ConfirmHolderRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
@@ -11,7 +10,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator holders confirm} command. */
-final class HoldersConfirm extends ClusterVerb {
+final class HoldersConfirm extends RecoverVerb {
 
   HoldersConfirm() {
     super(/* write= */ true);

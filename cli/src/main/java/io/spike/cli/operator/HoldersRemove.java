@@ -2,7 +2,6 @@ package io.spike.cli.operator;
 
 import io.spike.api.RemoveHoldersRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -11,7 +10,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator holders remove} command. */
-final class HoldersRemove extends ClusterVerb {
+final class HoldersRemove extends RecoverVerb {
 
   private static final String FORCE = "--force";
 

@@ -1,7 +1,6 @@
 package io.spike.cli.operator;
 
 import io.spike.api.RecoverAnswer;
-import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.io.RecoveryFiles;
 import io.spike.cli.line.Command;
@@ -14,7 +13,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 
 /** The {@code spike operator shards export} command: exports the root key's recovery shards (Shamir shares) to files. */
-public final class OperatorShardsExport extends ClusterVerb {
+public final class OperatorShardsExport extends RecoverVerb {
 
   private static final String DIRECTORY = "--dir";
   private static final String FORCE = "--force";

@@ -80,8 +80,13 @@ public abstract class ClusterVerb implements Verb {
           || (e.kind() == SpikeException.Kind.NOT_READY && e.reason() != Reason.FROZEN
               && e.reason() != Reason.SHARDS_NOT_EXPORTED))
         ResultCode.NEXUS_UNAVAILABLE.record(console);
-      throw CallErrors.of(e, write);
+      throw toError(e);
     }
+  }
+
+  /** A command can add its own advice. */
+  protected CommandException toError(SpikeException e) {
+    return CallErrors.of(e, write);
   }
 
   private CallOptions withReplayAsOf(CallOptions options, Console console) throws CommandException {
