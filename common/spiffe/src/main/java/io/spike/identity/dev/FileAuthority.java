@@ -35,9 +35,12 @@ public final class FileAuthority {
     return toEntry(X509Authority.create(trustDomain, lifetime));
   }
 
-  /** The same with a subject that does not mark the CA as one for development. */
+  /**
+   * The same for production. It is not backdated, because a recovery from a compromise trusts only CAs that are dated
+   * after the isolation.
+   */
   public static KeyStore.PrivateKeyEntry generate(X500Principal subject, String trustDomain, Duration lifetime) {
-    return toEntry(X509Authority.create(subject, trustDomain, lifetime));
+    return toEntry(X509Authority.create(subject, trustDomain, Duration.ZERO, lifetime));
   }
 
   public static KeyPair newKeys() {

@@ -61,12 +61,13 @@ final class X509Authority {
   }
 
   static X509Authority create(String trustDomain, Duration lifetime) {
-    return create(new X500Principal("O=SPIKE development, CN=" + trustDomain), trustDomain, lifetime);
+    return create(new X500Principal("O=SPIKE development, CN=" + trustDomain), trustDomain, CLOCK_SKEW_ALLOWANCE,
+        lifetime);
   }
 
-  static X509Authority create(X500Principal name, String trustDomain, Duration lifetime) {
+  static X509Authority create(X500Principal name, String trustDomain, Duration backdating, Duration lifetime) {
     KeyPair keys = newKeys();
-    X509Certificate certificate = new Builder(name, name, keys.getPublic(), CLOCK_SKEW_ALLOWANCE, lifetime)
+    X509Certificate certificate = new Builder(name, name, keys.getPublic(), backdating, lifetime)
         .extension(Extension.basicConstraints, true, new BasicConstraints(true))
         .extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
         .extension(Extension.subjectAlternativeName, false, uri("spiffe://" + trustDomain))

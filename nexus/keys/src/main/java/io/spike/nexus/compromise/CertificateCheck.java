@@ -78,7 +78,8 @@ record CertificateCheck(Instant isolatedAt, List<X509Certificate> oldAuthorities
     }
     return trusted.getNotBefore().toInstant().isBefore(isolatedAt.truncatedTo(ChronoUnit.SECONDS))
         ? Optional.of("the trusted CA " + describe(trusted) + " is from before the isolation, and may have issued "
-            + "stolen certificates; remove it from the bundle or, if it is new and only backdated, state an earlier time")
+            + "stolen certificates; if it is new and only backdated, state an earlier time; otherwise replace it, and "
+            + "then remove it from the bundle")
         : Optional.empty();
   }
 

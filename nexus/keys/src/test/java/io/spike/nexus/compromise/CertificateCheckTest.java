@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.CompromiseRequest;
+import io.spike.api.cluster.ServerReport;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.dev.DevAuthority;
+import io.spike.identity.dev.FileAuthority;
 import io.spike.keeper.ServerReports;
 import io.spike.nexus.call.Failure;
 import java.security.cert.X509Certificate;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 
 class CertificateCheckTest {
@@ -42,6 +45,16 @@ class CertificateCheckTest {
     assertThat(problems(yesterday, TRUSTED.issue(NODE).chain(), Duration.ZERO)).hasSize(1);
     assertThat(problems(now, OTHER.x509Bundle(), Duration.ZERO)).as("a wrong file").singleElement().asString()
         .contains("from before the isolation");
+  }
+
+  @Test
+  void productionAuthorityPassesRightAfterIsolation() {
+    Instant isolatedAt = Instant.now();
+    var created = (X509Certificate) FileAuthority.generate(new X500Principal("CN=new"), "spike.ist", HOUR)
+        .getCertificate();
+    ServerReport server = new ServerReport("a", "", "", 0, List.of(ServerReports.encode(created)));
+    assertThat(new CertificateCheck(isolatedAt, OTHER.x509Bundle(), Duration.ZERO).findProblems(List.of(server), now))
+        .isEmpty();
   }
 
   @Test
