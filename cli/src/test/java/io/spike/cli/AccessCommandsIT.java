@@ -299,6 +299,7 @@ class AccessCommandsIT {
         ann@refuse.test tenants/refuse | is a folder
         ann@refuse.test tenants/refuse/app/db/ | is a secret
         ann@refuse.test tenants/refuse/app/* | cannot be a pattern
+        ann@refuse.test tenants/refuse/{email}/ | cannot have a placeholder
         ann@refuse.test / | cannot span tenants
         ann@refuse.test spike/system/acl | stands for an operation
         ann@refuse.test secret-id:approle/ | stands for an operation
