@@ -44,7 +44,6 @@ import org.eclipse.jetty.util.Callback;
 final class AotTraining {
 
   private static final Duration SVID_LIFETIME = Duration.ofMinutes(10);
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MAX_BODY_BYTES = 65_536;
 
   private AotTraining() {}
@@ -107,9 +106,10 @@ final class AotTraining {
     Path log = Files.createTempFile("spike-aot-", ".log");
     try {
       Process process = builder.redirectOutput(log.toFile()).start();
-      if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(ServerTraining.EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException("the training run for the AOT cache took more than " + TIMEOUT.toSeconds() + " s");
+        throw new IOException(
+            "the training run for the AOT cache took more than " + ServerTraining.EXIT_TIMEOUT.toSeconds() + " s");
       }
       if (process.exitValue() != 0) {
         throw new IOException("the training run for the AOT cache exited with status " + process.exitValue() + ": "

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChildProcess {
 
-  private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(15);
+  private static final Duration STOP_GRACE_PERIOD = ServerTraining.stopTimeout(Duration.ofSeconds(15));
   private static final int TAIL_BYTES = 4096;
   private static final Set<String> INHERITED = Set.of(ForeignAgents.ALLOWED, Platform.VARIABLE);
   /** Training runs do too little work for full JIT compilation to pay off. */

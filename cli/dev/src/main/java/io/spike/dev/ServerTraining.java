@@ -38,6 +38,8 @@ final class ServerTraining {
 
   private static final String RECORDING_NODE = ServerCache.NEXUS.recordingProcess();
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  /** A JVM writes its recording or cache as it exits, which can take minutes on a busy machine. Only a hang takes this long. */
+  static final Duration EXIT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   /** Below Linux's ephemeral ports, which any outgoing connection could use. */
@@ -79,6 +81,11 @@ final class ServerTraining {
     } finally {
       Trees.delete(workDirectory);
     }
+  }
+
+  /** How long {@code spike dev} waits for a server to exit: killing one that records would lose its recording. */
+  static Duration stopTimeout(Duration usual) {
+    return System.getProperty(RECORDING_PROPERTY) == null ? usual : EXIT_TIMEOUT;
   }
 
   private static List<String> withArguments(List<String> command, String... more) {
@@ -155,8 +162,10 @@ final class ServerTraining {
   private static void makeRecordingNodeLeader(DevFile cluster, SpikeClient client, SecretValues values)
       throws IOException {
     try {
-      if (!RECORDING_NODE.equals(client.cluster().leader())) {
-        ControlClient.requestOnce(cluster, "kill", "leader");
+      // By name, because the recording node may become the leader at any time.
+      String leader = client.cluster().leader();
+      if (leader != null && !leader.equals(RECORDING_NODE)) {
+        ControlClient.requestOnce(cluster, "kill", leader);
         client.put("tenants/acme/db/0", values);
       }
       // The second leader transfers leadership to the recording node, the only one left.
@@ -186,9 +195,9 @@ final class ServerTraining {
   }
 
   private static int awaitExit(Process process, Path workDirectory) throws IOException, InterruptedException {
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IOException("training took more than " + TIMEOUT.toSeconds() + " s: " + output(workDirectory));
+      throw new IOException("training took more than " + EXIT_TIMEOUT.toSeconds() + " s: " + output(workDirectory));
     }
     return process.exitValue();
   }

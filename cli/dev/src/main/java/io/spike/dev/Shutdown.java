@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 final class Shutdown {
 
-  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(40);
+  private static final Duration CLEANUP_TIMEOUT = ServerTraining.stopTimeout(Duration.ofSeconds(40));
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final CountDownLatch requested = new CountDownLatch(1);
