@@ -4,7 +4,7 @@
 # Usage: scripts/release.sh [--trial] [--include PACKAGES] [--client ARCHIVE] [DIRECTORY]
 # DIRECTORY: by default target/release, which is replaced; another directory must be empty
 # --trial: build files for tests, which scripts/release/publish.sh refuses. It accepts a snapshot version, a commit without its section in
-#   the changelog or without a passed scripts/release-check.sh, and included packages without AOT caches.
+#   the changelog or without a passed scripts/release-check.sh, an outdated JDK, and included packages without AOT caches.
 # --include: add another architecture, from a directory with its output of `./spike package` and its image.tar, both of this commit
 # --client: add the client archive for macOS, from `./spike package --client` of this commit
 set -euo pipefail
@@ -52,6 +52,7 @@ changes=$(git status --porcelain --untracked-files=normal)
 commit=$(git rev-parse HEAD)
 version=$(scripts/version.py)
 if [ -z "$trial" ]; then
+  scripts/release/check-jdk.sh "${SPIKE_PACKAGE_JDK:-${java%/bin/java}}"
   [[ $version != *-SNAPSHOT ]] || fail "$version is a snapshot; set the release's version with scripts/version.py"
   heading=$(grep -m 1 '^## ' CHANGELOG.md || true)
   [[ $heading =~ ^"## $version - "[0-9]{4}-[0-9]{2}-[0-9]{2}$ ]] ||
@@ -91,15 +92,17 @@ jar_checksums() {
   # shellcheck disable=SC2016 # tar sets the variable
   tar -xzf "$1" --exclude='*/runtime/*' --wildcards '*.jar' --to-command='echo "$TAR_FILENAME $(sha256sum)"' | sort
 }
-require_same_jars() {
+runtime_version() { tar -xzOf "$1" --wildcards '*/runtime/release' | grep '^JAVA_VERSION='; }
+require_same_build() {
+  [ -n "$trial" ] || [ "$(runtime_version "$1")" = "$(runtime_version "$2")" ] || fail "$2 bundles another JDK version; build it with this one"
   diff <(jar_checksums "$1") <(jar_checksums "$2") >&2 || fail "$2 has different jars; build it from this commit, with the same JDK version"
 }
 if [ -n "$client" ]; then
-  require_same_jars "$files"/spike-client-*.tar.gz "$client"
+  require_same_build "$files"/spike-client-*.tar.gz "$client"
   cp "$client" "$files"
 fi
 if [ -n "$other" ]; then
-  require_same_jars "$files"/spike-*-linux-*.tar.gz "$other"/spike-*-linux-*.tar.gz
+  require_same_build "$files"/spike-*-linux-*.tar.gz "$other"/spike-*-linux-*.tar.gz
   [ -n "$trial" ] || tar -xzOf "$other"/spike-*-linux-*.tar.gz --wildcards '*/server.aot' '*/keeper.aot' '*/spike.aot' > /dev/null ||
     fail "the archive in $other lacks an AOT cache"
   cp "$other"/{spike-*-linux-*.tar.gz,spike-client-*.tar.gz,spike_*.deb} "$files"

@@ -36,7 +36,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version-file: .github/java-version
       - uses: mamba-org/setup-micromamba@v2
       - name: Run
         shell: bash

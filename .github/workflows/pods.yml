@@ -22,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version-file: .github/java-version
       # The runner has Docker, kind and kubectl.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -12,8 +12,6 @@ permissions: {}
 concurrency: release-${{ github.ref }}
 
 env:
-  # The packages bundle this JDK, and all platforms must compile the same jars. Update it before a release.
-  JDK_VERSION: 25.0.3
   HELM_VERSION: v4.2.0
   COSIGN_VERSION: v3.0.4
 
@@ -46,7 +44,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ env.JDK_VERSION }}
+          java-version-file: .github/java-version
       - name: Build and test the packages and the image
         run: |
           ./spike package
@@ -70,7 +68,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ env.JDK_VERSION }}
+          java-version-file: .github/java-version
       - name: Build the client archive
         run: ./spike package --client
       - name: Store and read a secret with it
@@ -103,10 +101,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last is the default.
-          java-version: |
-            21
-            ${{ env.JDK_VERSION }}
+          java-version: 21
+      # The last is the default. The packages bundle it, and all platforms must compile the same jars.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version-file: .github/java-version
       - uses: actions/setup-node@v5
         with:
           node-version: 20
