@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RenewalIT {
 
+  @SuppressWarnings("TimeInStaticInitializer") // only an origin for dates that are days apart
   private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private static final String PROBLEM = "secrets-expiring";
   private static RealNexus nexus;
