@@ -382,7 +382,8 @@ class ApplyAndExportCommandsIT {
         .contains("workload\n", READER, "Expiration Date", "app: shop\ntier: web\n", "note: a=b")
         .doesNotContain("Not Before");
     assertThat(spike("secret list tenants/tree-flags -l app=shop -l !old --type workload --expires-within 30d").out())
-        .matches("PATH +TYPE +STATUS +EXPIRES +RENEW BY +LABELS\n" + path + " +workload +valid +\\S+Z +- +app=shop,tier=web\n");
+        .matches("PATH +TYPE +STATUS +EXPIRES +RENEW BY +LABELS\n" + path
+            + " +workload +valid +\\S+Z +- +app=shop,tier=web\n");
     assertThat(spike("secret list tenants/tree-flags --expires-within 10d -f json").out()).isEqualTo("[]\n");
   }
 
