@@ -164,6 +164,19 @@ class ShardHoldersIT {
     }
   }
 
+  @Test
+  void confirmedHoldersEndExportedShards() throws Exception {
+    try (RealNexus _ = start("original", "target", true)) {
+      nexus.exportShard(directory.resolve("plain"));
+      Stream.of("alice", "bob").forEach(this::register);
+      awaitRootEpoch(2);
+      nexus.run("operator seal --yes");
+      run(RESTORER, "operator shards submit", Files.readString(directory.resolve("plain")), 1);
+      submit(shard("alice"));
+      assertThat(submit(shard("bob"))).contains("is now restored");
+    }
+  }
+
   private void assertBadShardsAreRefused(String valid, String old) {
     Map.of(old, "belongs to root epoch 1", valid.replace("spike:1:", "spike:2:"), "damaged",
         valid.replace(".2.3.2.", ".2.3.1."), "damaged", valid.substring(0, 120), "cut off",

@@ -161,7 +161,7 @@ public enum ProblemCode {
       "spike operator holders approve"),
 
   HOLDER_ROTATION_PENDING(Severity.WARNING,
-      "Shards of a former holder, or for a lower threshold, are still valid.",
+      "Shards of a former holder, for a lower threshold, or from before the holders, are still valid.",
       "The leader rotates the root key once enough holders can receive it. Without holders, rotate it and export the shards.",
       "spike operator holders list"),
 

@@ -20,6 +20,7 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.seal.RootRotations;
 import io.spike.store.EventStore;
+import io.spike.store.IssuedShards;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.HolderKey;
@@ -130,11 +131,20 @@ public final class Holders {
     return updater.update(Cause.request(call), () -> {
       StoredRecord<HolderRegistration> stored = store.metadata().holders();
       HolderRegistration current = HolderRegistration.of(stored);
-      HolderRegistration next = edit.apply(current, stored.sequence());
+      HolderRegistration next = withdrawExportedShards(current, edit.apply(current, stored.sequence()));
       return next.equals(current)
           ? Plan.unchanged(next)
           : new Plan<>(next, List.of(stored.replace(next, reason)), RecordUpdater.authorizedBy(call, SYSTEM));
     }).map(_ -> task.report().toResponse());
+  }
+
+  /** Holders replace the plain shards, which one person has seen and may have kept. */
+  private HolderRegistration withdrawExportedShards(HolderRegistration current, HolderRegistration next) {
+    Cluster cluster = cluster();
+    return !current.hasEnoughHolders() && next.hasEnoughHolders()
+        && IssuedShards.since(store.log(), cluster.root()).exported().contains(cluster.rootEpoch())
+            ? next.withWithdrawal()
+            : next;
   }
 
   private Cluster cluster() {
