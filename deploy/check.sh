@@ -206,7 +206,7 @@ for unit in usr/lib/systemd/system/*.service; do
   grep -q "^u $user_of " usr/lib/sysusers.d/spike.conf || fail "$unit: the package does not create user '$user_of'"
   # A file with the prefix "-" is optional.
   settings=$(sed -n 's|^EnvironmentFile=/|/|p' "$unit")
-  [ -f ".$settings" ] || fail "$unit: $settings does not exist"
+  [ -z "$settings" ] || [ -f ".$settings" ] || fail "$unit: $settings does not exist"
   # A drop-in overrides the unit file, whatever its name.
   undone=$(comm -12 <(service_keys "$unit") <(service_keys usr/lib/systemd/system/spike-.service.d/*.conf))
   [ -z "$undone" ] || fail "$unit: the shared drop-in overrides these settings: ${undone//$'\n'/ }"
@@ -223,7 +223,7 @@ for server in nexus keeper; do
 done
 if command -v systemd-analyze > /dev/null; then
   cp -n /usr/lib/systemd/system/*.target usr/lib/systemd/system
-  systemd-analyze verify --root="$work/deb" --man=no spike-nexus.service spike-keeper.service spike-bootstrap.service ||
+  systemd-analyze verify --root="$work/deb" --man=no spike-nexus.service spike-keeper.service spike-bootstrap.service spike-check.timer ||
     fail "systemd rejects the units"
 fi
 echo "the Debian package passed all checks"

@@ -39,7 +39,7 @@ class InitIT {
   void lostMachineIsRestoredAndNeverBootstrapped() throws Exception {
     Files.createDirectory(home.resolve("backups"));
     spike("init --dir ~/first --host " + HOST
-        + " --backup ~/backups --trust-domain acme.test --admin kim --port-offset 1100").orFail();
+        + " --backup ~/backups --admin kim --port-offset 1100").orFail();
     startEmptyMachine("first");
     Spike.Result finished = spike("init finish --dir ~/first");
     assertThat(finished.out()).as(finished.err()).contains("Bootstrapped", "backup-on-data-disk",

@@ -3,6 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.init.directory.CertificateFiles;
 import io.spike.cli.init.directory.ClientFiles;
 import io.spike.cli.init.directory.RecoveryKit;
 import io.spike.cli.init.directory.SetupDirectory;
@@ -13,8 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,15 +132,66 @@ class InitTest {
   @Test
   void renewalKeepsKeysAndLifetimes() throws Exception {
     run(ONE_HOST);
-    run("init certificate ann --ttl 2d");
+    run("init certificate ann");
+    run("init certificate web --role workload --ttl 2d");
     Map<Path, String> keys = files(".key");
     Map<Path, String> certificates = files("tls.crt");
-
     run("init renew");
-
     assertThat(files(".key")).isEqualTo(keys);
-    assertThat(files("tls.crt").values()).hasSize(4).doesNotContainAnyElementsOf(certificates.values());
-    assertThat(new ClientFiles(setup, setup.spec()).findLifetime("ann").orElseThrow().toHours()).isEqualTo(48);
+    assertThat(files("tls.crt").values()).hasSize(7).doesNotContainAnyElementsOf(certificates.values());
+    assertThat(new ClientFiles(setup, setup.spec()).findLifetime("web").orElseThrow().toHours()).isEqualTo(48);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--ttl 14d,true", "--ttl 365d,true", "--role auditor --ttl 2d,true", "--ttl 14d,false"})
+  void personWithTtlIsNeverExtended(String flags, boolean isOfThisRelease) throws Exception {
+    run(ONE_HOST);
+    run("init certificate temp " + flags);
+    Path directory = setup.clients().resolve("temp");
+    if (!isOfThisRelease)
+      Files.deleteIfExists(directory.resolve("not-renewed"));
+    X509Certificate issued = new CertificateFiles(directory).read().orElseThrow();
+    assertThat(run("init renew")).containsPattern("were not renewed:\n.*/temp\n");
+    assertThat(new CertificateFiles(directory).read()).contains(issued);
+    run("init replace-ca now");
+    X509Certificate replaced = new CertificateFiles(directory).read().orElseThrow();
+    assertThat(setup.spec().signer().hasIssued(replaced)).isTrue();
+    assertThat(replaced.getNotAfter()).isCloseTo(issued.getNotAfter(), 1001);
+    run("init renew");
+    assertThat(new CertificateFiles(directory).read()).contains(replaced);
+  }
+
+  @Test
+  void trustDomainIsFirstHostAndNeverChanges() throws Exception {
+    assertThat(run(THREE_HOSTS)).contains("Trust domain: a.test");
+    assertThat(files("").values()).noneMatch(text -> text.contains("spike.ist"));
+    assertThat(shell.run("init --host x.test=1 --host b.test --host c.test").err()).contains("stays a.test");
+    assertThat(setup.spec().trustDomain()).isEqualTo("a.test");
+  }
+
+  @Test
+  void missingControllerFilesComeWithNewServerCertificates() throws Exception {
+    run(ONE_HOST);
+    Path host = home.resolve("spike-cluster/hosts/a.test");
+    PrivateFiles.delete(host.resolve("rotator"));
+    String certificate = Files.readString(host.resolve("nexus/tls.crt"));
+    assertThat(run("init")).contains("sudo spike init install");
+    assertThat(host.resolve("rotator/settings.env")).content().contains("SPIKE_ADDR=https://a.test:8553");
+    assertThat(host.resolve("nexus/tls.crt")).content().isNotEqualTo(certificate);
+  }
+
+  @Test
+  void composeFileChangesWithFilesThatServersReadOnce() throws Exception {
+    Files.writeString(home.resolve("s3"), "AKIA\nfirst\n");
+    run("init --host a.test --backup s3://bucket/spike --backup-credentials s3");
+    Set<Map<Path, String>> seen = new HashSet<>(List.of(files("compose.yaml")));
+    for (String command : List.of("init --backup-ca spike-cluster/ca.crt", "init replace-ca now",
+        "init replace-ca now")) {
+      run(command);
+      assertThat(seen.add(files("compose.yaml"))).as(command).isTrue();
+    }
+    run("init renew");
+    assertThat(seen).contains(files("compose.yaml"));
   }
 
   @Test
@@ -148,7 +204,7 @@ class InitTest {
 
     run("init replace-ca now");
 
-    assertThat(files(".key").values()).hasSize(4).doesNotContainAnyElementsOf(keys.values());
+    assertThat(files(".key").values()).hasSize(6).doesNotContainAnyElementsOf(keys.values());
     assertThat(files("ca.crt").values()).allSatisfy(bundle -> assertThat(bundle).doesNotContain(bundles.values()));
   }
 

@@ -5,6 +5,7 @@ import io.spike.api.HoldersResponse;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.backup.PublicKeyFile;
 import io.spike.cli.command.Console;
+import io.spike.cli.holder.HolderTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

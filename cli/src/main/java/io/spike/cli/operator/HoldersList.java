@@ -7,6 +7,7 @@ import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.holder.HolderTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

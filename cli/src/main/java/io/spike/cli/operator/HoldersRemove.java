@@ -3,6 +3,7 @@ package io.spike.cli.operator;
 import io.spike.api.RemoveHoldersRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.command.Console;
+import io.spike.cli.holder.HolderTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

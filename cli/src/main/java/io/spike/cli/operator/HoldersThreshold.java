@@ -4,6 +4,7 @@ import io.spike.api.HolderThresholdRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.holder.HolderTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;

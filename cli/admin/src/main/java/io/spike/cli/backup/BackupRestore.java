@@ -26,8 +26,20 @@ public final class BackupRestore extends ClusterVerb {
   static final String TEMP_DIR = "--temp-dir";
   static final String DRY_RUN = "--dry-run";
 
+  private final boolean explainsUnsealing;
+
   public BackupRestore() {
+    this(/* explainsUnsealing= */ true);
+  }
+
+  private BackupRestore(boolean explainsUnsealing) {
     super(/* write= */ true);
+    this.explainsUnsealing = explainsUnsealing;
+  }
+
+  /** For a caller that unseals the cluster itself. */
+  public static BackupRestore beforeUnsealing() {
+    return new BackupRestore(/* explainsUnsealing= */ false);
   }
 
   @Override
@@ -93,6 +105,7 @@ public final class BackupRestore extends ClusterVerb {
         .orElseGet(() -> console.directory().resolve(parsed.value(TEMP_DIR, "")).toAbsolutePath());
     Run run = client -> {
       try (RestoreJob job = new RestoreJob(parsed, console, tempParent)) {
+        job.explainsUnsealing = explainsUnsealing;
         job.readShards();
         if (fromTarget)
           return new TargetRestore(job).run(client, file, to);

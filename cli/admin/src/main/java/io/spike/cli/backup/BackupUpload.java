@@ -57,6 +57,10 @@ final class BackupUpload {
       last.forEach(upload);
     }
     ResultCode.RESTORED.record(console);
+    if (!job.explainsUnsealing) {
+      console.out().println("Restored the cluster to position " + restored.position() + ".");
+      return restored;
+    }
     console.out()
         .print("The cluster is restored to position " + restored.position()
             + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(restored.cluster())

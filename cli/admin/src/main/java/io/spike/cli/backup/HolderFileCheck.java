@@ -32,9 +32,10 @@ record HolderFileCheck(RestoreJob job, TargetHistory history) {
     }
     List<HolderShardFile> set = HolderShardFile.newestUsableSet(intact);
     if (!set.isEmpty()) {
-      job.console.notice("holders can unseal this restore in place of exported shards; it takes "
-          + set.getFirst().threshold() + " of "
-          + set.stream().map(HolderShardFile::holder).sorted().collect(Collectors.joining(", ")));
+      if (job.explainsUnsealing)
+        job.console.notice("holders can unseal this restore in place of exported shards; it takes "
+            + set.getFirst().threshold() + " of "
+            + set.stream().map(HolderShardFile::holder).sorted().collect(Collectors.joining(", ")));
       return;
     }
     String problem = "the target has too few intact holders' shards of root epoch " + epochs.getFirst().number();

@@ -29,6 +29,8 @@ final class RestoreJob implements AutoCloseable {
   Optional<String> undoneNotice = Optional.empty();
   /** Whether the target has later entries that could not be read. */
   boolean isIncomplete;
+  /** False if the caller unseals the cluster. */
+  boolean explainsUnsealing = true;
   private final Path tempDirectory;
   private final Thread cleanup = new Thread(this::deleteFiles);
 

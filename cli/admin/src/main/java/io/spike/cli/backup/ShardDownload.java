@@ -14,24 +14,54 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds a holder's file at a backup target. The same flags select the same share set for every holder. */
 record ShardDownload(ParsedArguments parsed, Console console) {
 
-  String fetch(String holder) throws CommandException {
-    BackupTarget target = TargetHistories
+  private BackupTarget openTarget() throws CommandException {
+    return TargetHistories
         .open(parsed.value(TargetFlags.FROM, console.variable(TargetFlags.TARGET_VARIABLE)), parsed, console);
+  }
+
+  private List<HolderShardFile> newestSet(List<HolderShardFile> files) {
+    List<HolderShardFile> set = HolderShardFile.newestUsableSet(files);
+    int newestEpoch = files.stream().mapToInt(HolderShardFile::rootEpoch).max().orElse(0);
+    if (!set.isEmpty() && newestEpoch > set.getFirst().rootEpoch())
+      console.notice("warning: the target has too few shards of root epoch " + newestEpoch
+          + ", so this one is older, and may not unseal the newest backup");
+    return set;
+  }
+
+  Optional<HolderFiles> fetchAll() throws CommandException {
+    BackupTarget target = openTarget();
+    try {
+      List<HolderShardFile> set = newestSet(ofOneHistory(matchingFlags(HolderShardFile.list(target))));
+      SortedMap<String, String> messages = new TreeMap<>();
+      for (HolderShardFile file : set) {
+        byte[] message = file.read(target);
+        if (OpenPgpMessages.isIntact(message))
+          messages.put(file.holder(), new String(message, US_ASCII));
+        else
+          console.notice("warning: " + file.name() + " is damaged." + TargetHistories.adviseOnVersions(target));
+      }
+      return set.stream().findFirst().map(first -> new HolderFiles(first.threshold(), messages));
+    } catch (IOException | InterruptedException e) {
+      throw TargetHistories.failure(e);
+    }
+  }
+
+  String fetch(String holder) throws CommandException {
+    BackupTarget target = openTarget();
     try {
       List<HolderShardFile> files = ofOneHistory(matchingFlags(HolderShardFile.list(target)));
-      List<HolderShardFile> set = HolderShardFile.newestUsableSet(files);
+      List<HolderShardFile> set = newestSet(files);
       if (set.isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND, "the target has too few such shards; check the flags, and that a"
             + " copy of the target includes shards/." + TargetHistories.adviseOnVersions(target));
-      int newestEpoch = files.stream().mapToInt(HolderShardFile::rootEpoch).max().orElseThrow();
-      if (newestEpoch > set.getFirst().rootEpoch())
-        console.notice("warning: the target has too few shards of root epoch " + newestEpoch
-            + ", so this one is older, and may not unseal the newest backup");
       HolderShardFile file = set.stream().filter(each -> each.holder().equals(holder)).findFirst()
           .orElseThrow(() -> notAmong(set, files, holder));
       byte[] message = file.read(target);

@@ -13,6 +13,7 @@ import io.spike.nexus.backup.BackupTarget;
 import io.spike.nexus.backup.IncrementName;
 import io.spike.nexus.backup.TargetHistory;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,6 +59,9 @@ record TargetHistories(List<TargetHistory> all) {
   static CommandException failure(Exception cause) {
     if (cause instanceof InterruptedException)
       Thread.currentThread().interrupt();
+    if (cause instanceof AccessDeniedException denied)
+      return new CommandException(ExitCode.UNAVAILABLE, "permission denied for '" + denied.getFile()
+          + "'; a backup directory belongs to the nodes' user, so run the command with sudo.");
     return new CommandException(ExitCode.UNAVAILABLE,
         BackupTarget.describe(cause)
             + "; correct that and run the command again.");

@@ -62,7 +62,8 @@ final class Init extends InitVerb {
     console.out().println((isNew ? "Wrote " : "Updated ") + setup.root()
         + ". It has private keys: copy its files only over a secure channel.");
     if (isNew)
-      console.out().print("Sealer: " + setup.spec().sealer().describe() + "\n");
+      console.out().print(
+          "Trust domain: " + setup.spec().trustDomain() + "\nSealer: " + setup.spec().sealer().describe() + "\n");
     new NextSteps(setup, console).printForSetup(changes);
     return ExitCode.OK;
   }
@@ -118,7 +119,7 @@ final class Init extends InitVerb {
     if (flags.parsed().has(CA_KEYS))
       spec = spec.withAuthorities(List.of(setup.caKeys().copyNewest(givenKeys(flags), old.authorities())));
     else if (flags.parsed().has(NEW_CA))
-      spec = spec.withAuthorities(List.of(setup.caKeys().createNext(old)));
+      spec = spec.withAuthorities(List.of(setup.caKeys().createNext(old))).withNewSealerKeys();
     if (!spec.authorities().equals(old.authorities()))
       flags.console().notice("the restored cluster trusts only CA " + spec.signer().number()
           + "; clients that lack its files need new ones");

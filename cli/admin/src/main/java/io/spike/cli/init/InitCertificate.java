@@ -31,6 +31,7 @@ final class InitCertificate extends InitVerb {
   public Command command() {
     return Command.named("certificate", "<name>", "Issue or renew the certificate of a person or workload.",
         "Writes a directory for 'spike context import'. A person or workload has no access until you grant it.",
+        "If a person's certificate has a --ttl, 'spike init renew' does not extend it.",
         "To revoke a certificate, use 'spike auth block'." + "\n\nExamples:" + "\n  spike init certificate ann"
             + "\n  spike init certificate bob --role superuser --ttl 90d")
         .with(Flag
@@ -56,14 +57,16 @@ final class InitCertificate extends InitVerb {
           ? Durations.parse(parsed.value(TTL, ""))
           : clients.findLifetime(name)
               .orElse(role.isTemporary() ? TEMPORARY_LIFETIME : SetupWriter.CERTIFICATE_LIFETIME);
+      if (parsed.has(TTL))
+        clients.excludeFromRenewal(name, role);
       X509Certificate issued = clients.issue(name, role, ttl);
       SpiffeId id = spec.id(role.path(name));
       console.out().println("Issued " + id + ", valid until " + issued.getNotAfter().toInstant() + ".");
       console.out().println(
           "Give " + setup.clients().resolve(name) + " to its owner, who runs 'spike context import DIRECTORY'.");
       if (role == ClientRole.PERSON || role == ClientRole.WORKLOAD)
-        console.out().println("Grant access with 'spike access grant "
-            + (role == ClientRole.PERSON ? "person:" + name : id) + " FOLDER/ --as reader'.");
+        console.out()
+            .println("Grant access with 'spike access grant " + role.label() + ":" + name + " FOLDER/ --as reader'.");
       return ExitCode.OK;
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");

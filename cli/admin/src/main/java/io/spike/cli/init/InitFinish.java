@@ -3,14 +3,16 @@ package io.spike.cli.init;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.context.ActiveContext;
-import io.spike.cli.context.Context;
 import io.spike.cli.context.ContextDirectory;
 import io.spike.cli.init.cluster.ClusterAccess;
 import io.spike.cli.init.cluster.ClusterSetup;
+import io.spike.cli.init.cluster.HolderSetup;
+import io.spike.cli.init.cluster.KeptFiles;
 import io.spike.cli.init.cluster.KitRestore;
 import io.spike.cli.init.cluster.Waiter;
 import io.spike.cli.init.directory.SavedShards;
 import io.spike.cli.init.directory.SetupDirectory;
+import io.spike.cli.init.host.SudoUser;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.ClusterState;
@@ -20,10 +22,10 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The {@code spike init finish} command. */
@@ -40,16 +42,19 @@ final class InitFinish extends InitVerb {
 
   @Override
   public Command command() {
-    return Command.named("finish", "[-- restore flags...]", "Bootstrap, grow or restore the cluster, and check it.",
+    return HolderSetup.addTo(Command.named("finish", "[-- restore flags...]",
+        "Bootstrap, grow or restore the cluster, and check it.",
         "Waits for the servers, and does what is due. Saves the recovery kit and new recovery shards, sets up your",
-        "context, and exits like 'spike status --check', or with 10 if a shard file is malformed. You can run it again",
-        "at any time. It never bootstraps a cluster that had data, or beside backups.",
+        "context, and exits like 'spike status --check', or with 10 if a shard file is malformed or a holder unconfirmed.",
+        "You can run it again at any time. It never bootstraps a cluster that had data, or beside backups.",
+        "A restore from a directory needs sudo. Without --shard, a restore fetches the holders' encrypted shards.",
         "Flags after -- go to 'spike operator backup restore'." + "\n\nExamples:"
             + "\n  spike init finish"
-            + "\n  spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
+            + "\n  spike init finish --holder alice=alice.asc --holder bob=bob.asc --holder carol=carol.asc"
+            + "\n  sudo spike init finish --shard spike.recovery.1.txt --shard spike.recovery.2.txt")
         .with(Flag.value("FILE", "a recovery shard file or -, to restore or unseal; repeatable", SHARD).repeatable())
         .with(Flag.toggle("only add new hosts' nodes, so that a single host can then restart without an outage",
-            JOIN_ONLY))
+            JOIN_ONLY)))
         .with(directoryFlag()).with(timeoutFlag());
   }
 
@@ -63,39 +68,48 @@ final class InitFinish extends InitVerb {
     ClusterState state = directory.state();
     if (!parsed.arguments().isEmpty() && state.restoreFrom() == null)
       throw CommandException.usage("no restore is due; omit the flags after --.");
+    parsed.rejectTogether(JOIN_ONLY, HolderSetup.HOLDER);
+    parsed.rejectTogether(JOIN_ONLY, HolderSetup.PROOF);
     if (parsed.has(JOIN_ONLY) && state.members() == 0)
       throw CommandException.usage("there is no cluster to join yet; omit " + JOIN_ONLY + ".");
     ClusterAccess cluster = new ClusterAccess(directory, spec, console, new Waiter(console, timeout(parsed)));
     try (KitRestore restore = new KitRestore(cluster, parsed.arguments())) {
       restore.readShards(parsed.values(SHARD));
+      HolderSetup holders = HolderSetup.read(cluster, parsed);
       BackupLocation source = state.restoreFrom();
       if (source != null)
         restore.checkFlags(source);
       ClusterSetup setup = new ClusterSetup(cluster, restore);
       setup.awaitServers();
       // Before the other steps, so that 'spike status' works if one fails.
-      Context context = ContextDirectory.importFrom(directory.clients().resolve(spec.admin()), "",
-          /* isVerified= */ true, console);
+      importContext(directory.clients().resolve(spec.admin()), findSudoUser(parsed, console), console);
       setup.formCluster();
       if (parsed.has(JOIN_ONLY)) {
         console.out().println(
             "All nodes have joined. Install the other hosts' files, and run '" + directory.command("finish") + "'.");
         return ExitCode.OK;
       }
-      String shards = setup.secureKeys();
-      console.out().println("Your context is '" + context.name() + "'. 'spike ui' opens the console.");
-      ActiveContext.warnIfUnused(context, console);
+      holders.run();
+      setup.secureKeys();
+      console.out().println("Your context is '" + spec.contextName(spec.admin()) + "'. 'spike ui' opens the console.");
       if (spec.usesSpire() && spec.revisions().size() > 1)
         console.notice(
             "with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
-      console.out().print("\nA restore needs the backups, the recovery kit and " + shards + ".\n");
-      SavedShards saved = new SavedShards(directory, console);
-      printWhatToMove(directory, spec, saved.listEpochs(), console.out());
-      List<String> warnings = findWarnings(directory, spec, saved);
+      new KeptFiles(cluster).print(exitCode == ExitCode.OK, holders.hasProofs());
+      boolean awaitsProof = holders.printNextSteps();
+      List<String> warnings = findWarnings(directory, spec, new SavedShards(directory, console));
       warnings.forEach(console::notice);
-      return exitCode == ExitCode.OK && !warnings.isEmpty() ? ExitCode.CHANGES : exitCode;
+      return exitCode == ExitCode.OK && (awaitsProof || !warnings.isEmpty()) ? ExitCode.CHANGES : exitCode;
     }
+  }
+
+  private static void importContext(Path client, Optional<SudoUser> user, Console console)
+      throws IOException, InterruptedException, CommandException {
+    if (user.isPresent())
+      user.get().importContext(client).lines().forEach(console.out()::println);
+    else
+      ActiveContext.warnIfUnused(ContextDirectory.importFrom(client, "", /* isVerified= */ true, console), console);
   }
 
   private static List<String> findWarnings(SetupDirectory directory, ClusterSpec spec, SavedShards saved)
@@ -105,18 +119,5 @@ final class InitFinish extends InitVerb {
       warnings.add("the old CA is still trusted; continue with '"
           + directory.command("replace-ca " + InitReplaceCa.nextStep(spec)) + "'");
     return warnings;
-  }
-
-  private static void printWhatToMove(SetupDirectory directory, ClusterSpec spec, List<Path> epochs, PrintStream out) {
-    out.println("Move these off this machine. The servers and your context do not need them.");
-    epochs.forEach(epoch -> out.println("  " + epoch));
-    if (!epochs.isEmpty())
-      out.println("      Shards decrypt the backups of their epoch. Keep them apart from the backups"
-          + (spec.hosts().size() == 1 ? "." : ", each with another person."));
-    out.print(
-        "  " + directory.kit() + "\n      Keep a copy outside this site, and replace it whenever it is saved again.\n");
-    if (!spec.usesSpire())
-      out.print("  The rest of " + directory.root()
-          + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
   }
 }

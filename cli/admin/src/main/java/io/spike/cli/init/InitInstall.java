@@ -7,6 +7,7 @@ import io.spike.cli.init.host.ComposeMachine;
 import io.spike.cli.init.host.HostFiles;
 import io.spike.cli.init.host.HostInstaller;
 import io.spike.cli.init.host.Machine;
+import io.spike.cli.init.host.SudoUser;
 import io.spike.cli.init.host.SystemdMachine;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -15,6 +16,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The {@code spike init install} command. */
 final class InitInstall extends InitVerb {
@@ -27,14 +29,19 @@ final class InitInstall extends InitVerb {
   public Command command() {
     return Command.named("install", "<directory>",
         "Install a host's files on this machine, and start its servers. Requires root.",
-        "Checks the host name and the ports, and creates the sealer's key. Restarts a server only if its settings have",
-        "changed, and waits until it is ready again." + "\n\nExample:"
-            + "\n  spike init install spike-cluster/hosts/a.example.org")
+        "Checks the host name and the ports, and creates the sealer's key if the host has none that works. Restarts a",
+        "server only if its settings or that key have changed, and waits until it is ready again." + "\n\nExample:"
+            + "\n  sudo spike init install spike-cluster/hosts/a.example.org")
         .with(Flag.toggle("accept a host name whose address is forwarded to this machine", BEHIND_NAT))
         .with(Flag.toggle("prepare Docker volumes instead of systemd services; the host's compose.yaml passes this",
             COMPOSE))
         .with(Flag.toggle("accept files from an outdated copy of the administrator's directory", ALLOW_OUTDATED))
         .with(timeoutFlag());
+  }
+
+  @Override
+  Optional<SudoUser> findSudoUser(ParsedArguments parsed, Console console) {
+    return Optional.empty();
   }
 
   @Override

@@ -19,7 +19,8 @@ final class InitRenew extends InitVerb {
   public Command command() {
     return Command.named("renew", "", "Renew the certificates of all hosts and clients.",
         "Keeps their keys. Servers load the new certificates without a restart. Clients whose certificates have expired",
-        "are left out, except the administrator; use 'spike init certificate' for them.").with(directoryFlag());
+        "are left out, except the administrator, and so are people whose certificates were issued with --ttl.",
+        "Use 'spike init certificate' for them.").with(directoryFlag());
   }
 
   @Override

@@ -28,8 +28,9 @@ final class InitReplaceCa extends InitVerb {
         "Without downtime, this takes three steps. Install the hosts' files after each.",
         "\n  start   Create a new CA, and trust both." + "\n  switch  Issue all certificates from the new CA."
             + "\n  retire  Stop trusting the old CA.",
-        "\n'now' does all at once, for a key that is lost or stolen. Requests then fail until hosts and clients have",
-        "their new files." + "\n\nExample:" + "\n  spike init replace-ca start")
+        "\n'now' does all at once, for a key that is lost or stolen. It also replaces the sealer keys of the hosts.",
+        "Requests then fail until hosts and clients have their new files." + "\n\nExample:"
+            + "\n  spike init replace-ca start")
         .with(directoryFlag()).with(timeoutFlag());
   }
 
@@ -60,8 +61,10 @@ final class InitReplaceCa extends InitVerb {
     else
       throw new CommandException(ExitCode.CONFLICT,
           "the next step is '" + setup.command("replace-ca " + nextStep(spec)) + "'.");
+    if (step.equals("now"))
+      spec = spec.withNewSealerKeys();
     SetupWriter.Changes changes = new SetupWriter(setup, spec, setup.bucketFiles()).write(/* renew= */ false);
-    printNextSteps(step, setup, changes, console);
+    printNextSteps(step, setup, spec, changes, console);
     new NextSteps(setup, console).printInstall(spec.hosts(),
         following.equals("start") ? "finish" : "replace-ca " + following);
     return ExitCode.OK;
@@ -87,7 +90,8 @@ final class InitReplaceCa extends InitVerb {
     return spec.authorities().reversed();
   }
 
-  private static void printNextSteps(String step, SetupDirectory setup, SetupWriter.Changes changes, Console console) {
+  private static void printNextSteps(String step, SetupDirectory setup, ClusterSpec spec, SetupWriter.Changes changes,
+      Console console) {
     Path bundle = setup.root().resolve(ContextDirectory.BUNDLE);
     console.out().println(switch (step) {
       case "start" -> "The hosts' files now trust the old and the new CA.";
@@ -97,6 +101,10 @@ final class InitReplaceCa extends InitVerb {
     });
     if (step.equals("start"))
       return;
+    if (step.equals("now"))
+      console.out().println(spec.sealer().isKeyService()
+          ? "If a host was stolen, also revoke its access to the sealer's key service."
+          : "Each host replaces its sealer key when you install its files.");
     console.out().println("Applications that log in with a token need the new " + bundle + ".");
     new NextSteps(setup, console).printClients(changes.clients());
   }

@@ -1,11 +1,14 @@
 package io.spike.cli.init;
 
+import io.spike.api.text.ShellWord;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Verb;
 import io.spike.cli.init.directory.SetupDirectory;
+import io.spike.cli.init.host.SudoUser;
 import io.spike.cli.init.spec.ClusterSpec;
+import io.spike.cli.init.spec.ClusterState;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -13,7 +16,10 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The base class of the {@code spike init} commands, with their shared flags and errors. */
 abstract class InitVerb implements Verb {
@@ -26,6 +32,10 @@ abstract class InitVerb implements Verb {
   @Override
   public final int run(ParsedArguments parsed, Console console) throws CommandException {
     try {
+      SudoUser user = findSudoUser(parsed, console).orElse(null);
+      // A hook, because it also runs after Ctrl-C.
+      if (user != null)
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> returnFiles(user, console)));
       return execute(parsed, console);
     } catch (IOException e) {
       throw PrivateFiles.toError(e);
@@ -37,6 +47,22 @@ abstract class InitVerb implements Verb {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.UNAVAILABLE, "Interrupted.");
+    }
+  }
+
+  Optional<SudoUser> findSudoUser(ParsedArguments parsed, Console console) throws IOException {
+    return SudoUser.find(directory(parsed, console).root(), console);
+  }
+
+  private static void returnFiles(SudoUser user, Console console) {
+    try {
+      // Any other directory was refused, and has nothing of this command.
+      if (Files.exists(user.directory().resolve(ClusterState.FILE)))
+        user.returnFiles();
+    } catch (IOException | UncheckedIOException e) {
+      console
+          .notice("some files still belong to root (" + e.getMessage() + "); run 'sudo chown -R " + user.name() + ": "
+              + ShellWord.of(user.directory().toString()) + "'");
     }
   }
 

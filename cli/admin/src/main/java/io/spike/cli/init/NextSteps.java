@@ -35,15 +35,17 @@ record NextSteps(SetupDirectory setup, Console console) {
     } else {
       printInstall(changes.hosts(), finish);
     }
+    if (state.restoreFrom() != null)
+      console.out().print("If you have holders, run that without --shard first, to get their encrypted shards.\n");
     printClients(changes.clients().stream().filter(client -> !client.endsWith(spec.admin())).toList());
   }
 
-  void printInstall(List<Host> hosts, String next) {
+  void printInstall(List<Host> hosts, String next) throws CommandException {
     print(hosts.size() == 1
         ? "On " + hosts.getFirst().name() + ", with a copy of its directory, run:"
         : "On one host after another, with a copy of its directory, run:",
         hosts.stream().map(host -> "sudo spike init install " + quote(setup.host(host))).toList());
-    print("Then, here:", List.of(setup.command(next)));
+    print("Then, here:", List.of(setup.sudoForRestore() + setup.command(next)));
   }
 
   void printClients(List<Path> clients) {
@@ -52,7 +54,7 @@ record NextSteps(SetupDirectory setup, Console console) {
   }
 
   void printSkipped(List<Path> renewed) throws IOException {
-    print("These certificates have expired or are temporary, and were not renewed:",
+    print("These certificates have expired or have a fixed end, and were not renewed:",
         PrivateFiles.list(setup.clients()).stream()
             .filter(client -> Files.isDirectory(client) && !renewed.contains(client)).map(NextSteps::quote).toList());
   }

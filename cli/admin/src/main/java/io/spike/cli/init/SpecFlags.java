@@ -16,7 +16,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.PemFiles;
-import io.spike.identity.Roles;
 import io.spike.identity.dev.Pem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,8 +58,9 @@ record SpecFlags(ParsedArguments parsed, Console console) {
             "what encrypts the shards on disk: auto, tpm, key-file, aws-kms:KEY or pkcs11:ATTRIBUTES (default: auto)",
             SEALER))
         .with(Flag.value("NAME", "the administrator's name in the audit log (default: your user name)", ADMIN))
-        .with(Flag.value("NAME", "the domain of all SPIFFE IDs, which cannot be changed later (default: spike.ist)",
-            TRUST_DOMAIN))
+        .with(
+            Flag.value("NAME", "the domain of all SPIFFE IDs, which cannot be changed later (default: the first host)",
+                TRUST_DOMAIN))
         .with(Flag.value("N", "add this to the ports 8200, 8443, 8444 and 8553 to 8555", PORT_OFFSET))
         .with(Flag.toggle("write SPIRE registration entries instead of certificates", SPIRE));
   }
@@ -75,8 +75,8 @@ record SpecFlags(ParsedArguments parsed, Console console) {
       throw CommandException.usage(SPIRE + " requires the " + TRUST_DOMAIN + " of your SPIRE server.");
     List<Host> hosts = hosts(List.of(), 0);
     return new ClusterSpec(UUID.randomUUID(), List.of(ClusterSpec.FIRST_REVISION), name(hosts),
-        parsed.value(TRUST_DOMAIN, Roles.DEFAULT_TRUST_ROOT), hosts,
-        backup("", ""), new Sealer(parsed.value(SEALER, Sealer.AUTO.value())), parsed.value(ADMIN, userName()),
+        parsed.value(TRUST_DOMAIN, hosts.getFirst().name()), hosts,
+        backup("", ""), new Sealer(parsed.value(SEALER, Sealer.AUTO.value())), "", parsed.value(ADMIN, userName()),
         List.of());
   }
 
@@ -100,9 +100,14 @@ record SpecFlags(ParsedArguments parsed, Console console) {
       console.notice(
           "nodes that have already started keep the earlier hosts; if the cluster was never bootstrapped, stop them and delete "
               + Server.NEXUS.dataDirectory());
+    if (members == 0 && !parsed.has(Init.RESTORE) && saved.trustDomain().equals(saved.hosts().getFirst().name())
+        && !saved.trustDomain().equals(hosts.getFirst().name()))
+      console.notice("the trust domain stays " + saved.trustDomain()
+          + "; if the cluster was never bootstrapped, start with another --dir to change it");
     return new ClusterSpec(saved.group(), saved.revisions(), members == 0 ? name(hosts) : saved.name(),
         saved.trustDomain(), hosts,
-        backup(saved.backup().target(), saved.backup().region()), sealer, parsed.value(ADMIN, saved.admin()),
+        backup(saved.backup().target(), saved.backup().region()), sealer, saved.sealerRevision(),
+        parsed.value(ADMIN, saved.admin()),
         saved.authorities());
   }
 

@@ -4,6 +4,7 @@ import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterProblem;
 import io.spike.api.ContinuousBackupStatus;
 import io.spike.api.MemberDetails;
+import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
 import io.spike.api.cluster.ProblemCode;
 import io.spike.cli.command.Verb;
@@ -40,6 +41,8 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
       ProblemCode.BACKUP_FAILING, ProblemCode.TOO_FEW_KEEPERS, ProblemCode.KEEPER_WITHOUT_SHARD,
       ProblemCode.KEEPER_NOT_CHECKED,
       ProblemCode.SEALED_AFTER_RESTART, ProblemCode.ROOT_ROTATION_UNFINISHED, ProblemCode.CERTIFICATE_EXPIRING);
+  private static final Set<ProblemCode> TRANSIENT_WITH_HOLDERS = Set.of(ProblemCode.HOLDER_ROTATION_PENDING,
+      ProblemCode.HOLDERS_NOT_APPROVED, ProblemCode.TOO_FEW_HOLDERS);
 
   /** Unsealing and the export of new shards are urgent, so they come before the wait for all servers. */
   public void awaitServers() throws IOException, InterruptedException, CommandException {
@@ -48,7 +51,7 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
         ClusterAnswer status = admin.cluster();
         if (status.initialized() && status.leader() != null) {
           var _ = awaitUnsealed(admin);
-          var _ = new RootKeySetup(cluster, admin).saveShardsIfDue();
+          new RootKeySetup(cluster, admin).saveShardsUnlessHeld();
         }
       } catch (SpikeException _) {
         // The next steps do the same, and report the cause for each server.
@@ -86,18 +89,16 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     probe.awaitRunning();
   }
 
-  /** Gives new Keepers their shards, and saves what a restore needs. Returns a phrase for the shards that it takes. */
-  public String secureKeys() throws IOException, InterruptedException, CommandException {
+  /** Gives new Keepers their shards, and saves what a restore needs. */
+  public void secureKeys() throws IOException, InterruptedException, CommandException {
     ServerProbe probe = new ServerProbe(cluster);
     probe.requireCurrentFiles();
     try (SpikeClient admin = cluster.open(Role.SUPERUSER)) {
-      RootKeySetup rootKey = new RootKeySetup(cluster, admin);
-      rootKey.run(Files.exists(keepersDue()));
+      new RootKeySetup(cluster, admin).run(Files.exists(keepersDue()));
       Files.deleteIfExists(keepersDue());
       if (RecoveryKit.save(cluster.setup(), cluster.spec(), admin.logKey()))
         cluster.console().out().println("Saved the recovery kit in " + cluster.setup().kit() + ".");
       checkRetiredCas(probe);
-      return rootKey.describeShards();
     }
   }
 
@@ -205,9 +206,12 @@ public record ClusterSetup(ClusterAccess cluster, KitRestore restore) {
     ContinuousBackupStatus backup = status.continuousBackup();
     if (backup != null && backup.safePosition() == null && !status.rehearsal())
       return List.of("no backup has been verified yet");
+    RootKeyStatus key = status.rootKey();
+    boolean hasReadyHolders = key != null && key.hasReadyHolders();
     return Objects.requireNonNullElse(status.problems(), List.<ClusterProblem>of()).stream()
-        .filter(problem -> !problem.accepted()
-            && ProblemCode.fromWire(problem.code()).filter(TRANSIENT::contains).isPresent())
+        .filter(problem -> !problem.accepted() && ProblemCode.fromWire(problem.code())
+            .filter(code -> TRANSIENT.contains(code) || (hasReadyHolders && TRANSIENT_WITH_HOLDERS.contains(code)))
+            .isPresent())
         .map(problem -> problem.code() + ": " + String.join("; ", problem.details())).toList();
   }
 }

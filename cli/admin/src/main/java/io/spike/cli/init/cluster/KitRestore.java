@@ -5,9 +5,11 @@ import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.wire.RecoveryText;
 import io.spike.cli.backup.BackupRestore;
+import io.spike.cli.backup.HolderFiles;
 import io.spike.cli.command.Console;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
+import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -15,6 +17,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.identity.Role;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,9 +57,7 @@ public final class KitRestore implements AutoCloseable {
   }
 
   /** Needs no servers. */
-  public void checkFlags(BackupLocation source) throws CommandException {
-    if (!hasShards())
-      throw CommandException.usage("a restore needs the recovery shards; pass each file with --shard.");
+  public void checkFlags(BackupLocation source) throws IOException, CommandException {
     if (hasFlag("--rehearsal"))
       throw CommandException.usage(
           "this command makes a production cluster; to test the backups, use 'spike operator backup restore --dry-run'.");
@@ -65,21 +66,48 @@ public final class KitRestore implements AutoCloseable {
     if (!source.target().equals(cluster.spec().backup().target()) && !hasFlag("--from"))
       throw CommandException.usage("the kit's backup target is " + source.target() + ", but the new cluster's is "
           + cluster.spec().backup().target() + "; name the one that has the newest backups with '-- --from TARGET'.");
+    if (!hasShards())
+      throw fetchHolderFiles(source);
   }
 
-  void upload(BackupLocation source) throws CommandException {
-    Path kit = cluster.setup().kit().toAbsolutePath();
+  /** Returns the error that asks for the shards. */
+  private CommandException fetchHolderFiles(BackupLocation source) throws IOException, CommandException {
+    HolderFiles found = HolderFiles.fetch(arguments(source), console(source, new byte[0])).orElse(null);
+    if (found == null)
+      return CommandException.usage("a restore needs the recovery shards; pass each file with --shard. "
+          + "The backup target has no shards of holders.");
+    SetupDirectory setup = cluster.setup();
+    Console console = cluster.console();
+    console.out().println("Send at least " + found.threshold() + " of these encrypted shards to their holders:");
+    for (Map.Entry<String, String> message : found.messages().entrySet()) {
+      Path file = setup.holders().resolve(message.getKey() + "-shard.asc");
+      PrivateFiles.write(file, message.getValue());
+      console.out().println("  " + file);
+    }
+    return new CommandException(ExitCode.NOT_READY, "nothing is restored yet.",
+        List.of("Each holder runs 'gpg --decrypt FILE', and gives you the result over a secure channel. Then run:",
+            setup.sudoForRestore() + setup.command("finish" + " --shard FILE".repeat(found.threshold()))
+                + (restoreFlags.isEmpty() ? "" : " -- FLAGS")));
+  }
+
+  private List<String> arguments(BackupLocation source) {
+    List<String> arguments = new ArrayList<>(restoreFlags);
+    arguments.addAll(List.of("--shard", "-"));
+    Path logKey = cluster.setup().kit().toAbsolutePath().resolve(SetupDirectory.LOG_KEY);
+    Map.of("--from", source.target(), "--log-key", "@" + logKey).forEach((flag, value) -> {
+      if (!hasFlag(flag))
+        arguments.addAll(List.of(flag, value));
+    });
+    return arguments;
+  }
+
+  /** A console that has the bucket's settings, and reads {@code input}. */
+  private Console console(BackupLocation source, byte[] input) {
     // The bucket's credentials may have been replaced since the kit was saved.
     BackupLocation own = cluster.spec().backup();
     boolean isOwnTarget = source.target().equals(own.target())
         || restoreFlags.stream().anyMatch(given -> given.endsWith(own.target()));
-    Path bucketFiles = isOwnTarget ? cluster.setup().root().toAbsolutePath() : kit;
-    List<String> arguments = new ArrayList<>(restoreFlags);
-    arguments.addAll(List.of("--shard", "-"));
-    Map.of("--from", source.target(), "--log-key", "@" + kit.resolve(SetupDirectory.LOG_KEY)).forEach((flag, value) -> {
-      if (!hasFlag(flag))
-        arguments.addAll(List.of(flag, value));
-    });
+    Path bucketFiles = (isOwnTarget ? cluster.setup().root() : cluster.setup().kit()).toAbsolutePath();
     Console console = cluster.console();
     Map<String, String> environment = new HashMap<>(console.environment());
     environment.putIfAbsent(BackupLocation.REGION_VARIABLE, (isOwnTarget ? own : source).region());
@@ -87,12 +115,15 @@ public final class KitRestore implements AutoCloseable {
       if (Files.exists(bucketFiles.resolve(file)))
         environment.putIfAbsent(variable, bucketFiles.resolve(file).toString());
     });
+    return new Console(new ByteArrayInputStream(input), console.out(), console.err(), environment, console.directory(),
+        /* terminal= */ false, console.connector());
+  }
+
+  void upload(BackupLocation source) throws CommandException {
     byte[] input = formatShards();
     try {
-      int exitCode = cluster.run(Role.RESTORE, new BackupRestore(), arguments,
-          new Console(new ByteArrayInputStream(input),
-              console.out(), console.err(), environment, console.directory(), /* terminal= */ false,
-              console.connector()));
+      int exitCode = cluster.run(Role.RESTORE, BackupRestore.beforeUnsealing(), arguments(source),
+          console(source, input));
       if (exitCode == ExitCode.CHANGES && !hasFlag("--dry-run"))
         throw new CommandException(exitCode, "the restore needs a review; see above, and run this again to unseal.");
       if (exitCode != ExitCode.OK || hasFlag("--dry-run"))

@@ -64,22 +64,20 @@ record RootKeySetup(ClusterAccess cluster, SpikeClient admin) {
     return List.of("the recovery shards are being exported");
   }
 
-  /** Which shards a restore needs now, as a phrase. */
-  String describeShards() throws CommandException {
-    RootKeyStatus key = currentKey();
-    HoldersResponse holders = key.holders();
-    if (holders != null && countConfirmed(holders) >= holders.threshold())
-      return "the shards of " + holders.threshold() + " holders";
-    return (cluster.spec().threshold() == 1 ? "the recovery shard" : cluster.spec().threshold() + " recovery shards")
-        + " of root epoch " + key.epoch();
+  /** With holders, nothing is exported, and their approval must be able to come first. */
+  void saveShardsUnlessHeld() throws IOException, CommandException {
+    HoldersResponse holders = currentKey().holders();
+    if (holders == null || countConfirmed(holders) == 0) {
+      var _ = saveShardsIfDue();
+    }
   }
 
-  private static long countConfirmed(HoldersResponse holders) {
+  static long countConfirmed(HoldersResponse holders) {
     return holders.holders().stream().filter(holder -> holder.lastProof() != null).count();
   }
 
   /** A follower's status can be from before the last change. */
-  private RootKeyStatus currentKey() throws CommandException {
+  RootKeyStatus currentKey() throws CommandException {
     return Objects.requireNonNull(cluster.leaderStatus(admin).rootKey());
   }
 }

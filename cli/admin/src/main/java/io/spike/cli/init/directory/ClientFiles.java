@@ -12,6 +12,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.identity.dev.Pem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -24,6 +25,25 @@ import java.util.stream.Stream;
 
 /** Writes the directories that people and workloads receive. */
 public record ClientFiles(SetupDirectory setup, ClusterSpec spec) {
+
+  private static final String NOT_RENEWED = "not-renewed";
+
+  /** Keeps a person's access from outlasting the time that was chosen for it. */
+  public void excludeFromRenewal(String name, ClientRole role) throws IOException, CommandException {
+    requireUnusedOr(name, role);
+    if (role != ClientRole.WORKLOAD)
+      PrivateFiles.write(files(name).directory().resolve(NOT_RENEWED),
+          "This certificate was issued with --ttl. 'spike init renew' does not extend it.\n");
+  }
+
+  /** The directories of 0.4.0 have no marker, but their lifetime shows the flag, unless the CA's end has cut it. */
+  private boolean hasFixedEnd(String name, ClientRole role, X509Certificate current) throws IOException {
+    boolean endsWithCa = setup.caKeys().all().stream().anyMatch(ca -> Duration
+        .between(current.getNotAfter().toInstant(), ca.certificate().getNotAfter().toInstant()).abs().toHours() == 0);
+    return role != ClientRole.WORKLOAD && (Files.exists(files(name).directory().resolve(NOT_RENEWED))
+        || (CertificateFiles.lifetime(current).minus(SetupWriter.CERTIFICATE_LIFETIME).abs().toHours() > 0
+            && !endsWithCa));
+  }
 
   /** Issues a certificate, or renews it. */
   public X509Certificate issue(String name, ClientRole role, Duration ttl) throws IOException, CommandException {
@@ -81,15 +101,18 @@ public record ClientFiles(SetupDirectory setup, ClusterSpec spec) {
     X509Certificate current = files(name).read().orElseThrow();
     if (!CertificateFiles.timeLeft(current).isPositive())
       return false;
-    if (!renew && spec.signer().hasIssued(current))
+    boolean hasFixedEnd = hasFixedEnd(name, role, current);
+    if ((!renew || hasFixedEnd) && spec.signer().hasIssued(current))
       return writeContext(name);
-    issue(name, role, CertificateFiles.lifetime(current));
+    if (hasFixedEnd)
+      excludeFromRenewal(name, role);
+    issue(name, role, hasFixedEnd ? CertificateFiles.timeLeft(current) : CertificateFiles.lifetime(current));
     return true;
   }
 
   private boolean writeContext(String name) throws IOException, CommandException {
     Path directory = files(name).directory();
-    Context context = Context.named(name + "-" + spec.name())
+    Context context = Context.named(spec.contextName(name))
         .with(Setting.ADDRESSES, String.join(",", spec.urls(Port.API)))
         .with(Setting.TRUST_ROOT, spec.trustDomain()).with(Setting.SOCKET, spec.usesSpire() ? SpireEntries.SOCKET : "");
     boolean hasNewBundle = !spec.usesSpire()

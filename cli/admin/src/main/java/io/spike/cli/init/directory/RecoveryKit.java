@@ -57,10 +57,12 @@ public final class RecoveryKit {
 
           spike init --restore recovery-kit%s --host NAME
           sudo spike init install spike-cluster/hosts/NAME
-          spike init finish --shard FILE
+          %sspike init finish --shard FILE
 
+        With holders, run the last command without --shard first, to get their encrypted shards.
         Repeat --host NAME=ZONE for several machines, and --shard for each shard. 'spike init --help' has the other options.
         """
-        .formatted(state.clusterId(), spec.backup().target(), spec.usesSpire() ? "" : " --ca-keys ca-keys");
+        .formatted(state.clusterId(), spec.backup().target(), spec.usesSpire() ? "" : " --ca-keys ca-keys",
+            spec.backup().isDirectory() ? "sudo " : "");
   }
 }

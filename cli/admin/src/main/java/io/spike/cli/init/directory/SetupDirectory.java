@@ -61,6 +61,17 @@ public record SetupDirectory(Path root) {
     return root.resolve("shards");
   }
 
+  /** Encrypted files for the holders of recovery shards. */
+  public Path holders() {
+    return root.resolve("holders");
+  }
+
+  /** The prefix of a command that may read the backups, whose directory belongs to the nodes' user. */
+  public String sudoForRestore() throws CommandException {
+    BackupLocation source = state().restoreFrom();
+    return source != null && source.isDirectory() ? "sudo " : "";
+  }
+
   public Path kit() {
     return root.resolve("recovery-kit");
   }

@@ -6,6 +6,7 @@ import io.spike.cli.context.ContextDirectory;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClientRole;
 import io.spike.cli.init.spec.ClusterSpec;
+import io.spike.cli.init.spec.Companion;
 import io.spike.cli.init.spec.ComposeFile;
 import io.spike.cli.init.spec.Host;
 import io.spike.cli.init.spec.Server;
@@ -35,6 +36,10 @@ public final class SetupWriter {
       return hosts.isEmpty() && clients.isEmpty();
     }
   }
+
+  /** The directory of one server or companion, with the path of its SPIFFE ID and the files beside its certificate. */
+  private record Service(CertificateFiles certificate, String path, List<String> hostNames,
+      Map<String, byte[]> files) {}
 
   private final SetupDirectory setup;
   private final ClusterSpec spec;
@@ -90,37 +95,60 @@ public final class SetupWriter {
   }
 
   private boolean writeHost(Host host, boolean renew) throws IOException, CommandException {
-    boolean changed = false;
+    List<Service> services = new ArrayList<>();
     for (Server server : Server.values()) {
-      changed |= writeServer(host, server, renew);
+      // Only a node gets the host's name, so that a Keeper's key cannot impersonate it to a Vault client.
+      services.add(new Service(setup.certificate(host, server), server.role().path(),
+          server == Server.NEXUS ? List.of(host.name()) : List.of(),
+          serviceFiles(ServerSettings.format(spec, host, server, bucketFiles.keySet()),
+              server == Server.NEXUS ? bucketFiles : Map.of())));
+    }
+    boolean reissuesAll = renew;
+    for (Companion companion : Companion.values()) {
+      services.add(new Service(new CertificateFiles(setup.host(host).resolve(companion.directoryName())),
+          companion.path(), List.of(), serviceFiles(ServerSettings.format(spec, companion), Map.of())));
+      // Nothing connects to a companion, so the servers' new certificates must show that its files are installed.
+      reissuesAll |= isOutdated(services.getLast());
+    }
+    boolean changed = false;
+    for (Service service : services) {
+      if (reissuesAll || isOutdated(service)) {
+        write(service);
+        changed = true;
+      }
     }
     Path directory = setup.host(host);
     writeBucketFiles(directory.resolve(Server.NEXUS.command()));
     if (!spec.usesSpire())
-      changed |= PrivateFiles.write(directory.resolve(ComposeFile.FILE), ComposeFile.format(spec));
+      changed |= PrivateFiles.write(directory.resolve(ComposeFile.FILE), ComposeFile.format(spec, bucketFiles));
     PrivateFiles.write(directory.resolve(SetupDirectory.HOST_FILE), host.name() + "\n");
     PrivateFiles.write(directory.resolve(ClusterSpec.FILE), spec.format());
     return changed;
   }
 
-  /** Every change comes with a new certificate, so that a TLS handshake shows whether a server has its current files. */
-  private boolean writeServer(Host host, Server server, boolean renew) throws IOException, CommandException {
-    CertificateFiles certificate = setup.certificate(host, server);
-    Map<String, byte[]> files = new HashMap<>(server == Server.NEXUS ? bucketFiles : Map.of());
-    files.put(ServerSettings.FILE, ServerSettings.format(spec, host, server, bucketFiles.keySet()).getBytes(UTF_8));
+  private Map<String, byte[]> serviceFiles(String settings, Map<String, byte[]> others) throws IOException {
+    Map<String, byte[]> files = new HashMap<>(others);
+    files.put(ServerSettings.FILE, settings.getBytes(UTF_8));
     if (!spec.usesSpire())
       files.put(ContextDirectory.BUNDLE, Pem.of(spec.bundle()).getBytes(UTF_8));
-    boolean changed = renew || (!spec.usesSpire() && !certificate.isValidUnder(spec.signer()));
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      changed |= !PrivateFiles.hasContent(certificate.directory().resolve(file.getKey()), file.getValue());
+    return files;
+  }
+
+  private boolean isOutdated(Service service) throws IOException {
+    for (Map.Entry<String, byte[]> file : service.files.entrySet()) {
+      if (!PrivateFiles.hasContent(service.certificate.directory().resolve(file.getKey()), file.getValue()))
+        return true;
     }
-    // Only a node gets the host's name, so that a Keeper's key cannot impersonate it to a Vault client.
-    if (changed && !spec.usesSpire())
-      certificate.issue(setup.caKeys(), spec.signer(), spec.id(server.role().path()),
-          server == Server.NEXUS ? List.of(host.name()) : List.of(), CERTIFICATE_LIFETIME);
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      PrivateFiles.write(certificate.directory().resolve(file.getKey()), file.getValue());
+    return !spec.usesSpire() && !service.certificate.isValidUnder(spec.signer());
+  }
+
+  /** Every change comes with a new certificate, so that a TLS handshake shows whether a server has its current files. */
+  private void write(Service service) throws IOException, CommandException {
+    if (!spec.usesSpire())
+      service.certificate.issue(setup.caKeys(), spec.signer(), spec.id(service.path), service.hostNames,
+          CERTIFICATE_LIFETIME);
+    for (Map.Entry<String, byte[]> file : service.files.entrySet()) {
+      PrivateFiles.write(service.certificate.directory().resolve(file.getKey()), file.getValue());
     }
-    return changed;
   }
 }

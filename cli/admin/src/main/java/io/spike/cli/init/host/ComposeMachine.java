@@ -49,6 +49,11 @@ public final class ComposeMachine implements Machine {
   }
 
   @Override
+  public boolean installCompanions(HostFiles files) {
+    return false;
+  }
+
+  @Override
   public boolean isReady(Server server) {
     return false;
   }

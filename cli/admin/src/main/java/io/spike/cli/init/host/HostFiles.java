@@ -6,6 +6,7 @@ import io.spike.cli.context.ContextDirectory;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
+import io.spike.cli.init.spec.Companion;
 import io.spike.cli.init.spec.Host;
 import io.spike.cli.init.spec.Server;
 import io.spike.cli.init.spec.ServerSettings;
@@ -47,7 +48,32 @@ public record HostFiles(Path directory, ClusterSpec spec, Host host) {
     for (Server server : spec.usesSpire() ? List.<Server>of() : List.of(Server.values())) {
       ContextDirectory.requireUsable(directory.resolve(server.command()));
     }
+    for (Companion companion : Companion.values()) {
+      if (!spec.usesSpire() && files.has(companion))
+        ContextDirectory.requireUsable(directory.resolve(companion.directoryName()));
+    }
     return files;
+  }
+
+  /** False for the files that 0.4.0 wrote. */
+  boolean has(Companion companion) {
+    return Files.isDirectory(directory.resolve(companion.directoryName()));
+  }
+
+  /** Returns whether any has changed. */
+  boolean copyCertificates(Path source, Path target, PrivateFiles.Access access) throws IOException {
+    boolean changed = false;
+    if (!spec.usesSpire()) {
+      for (String name : List.of(ContextDirectory.BUNDLE, ContextDirectory.KEY, ContextDirectory.CERTIFICATE)) {
+        changed |= PrivateFiles.write(target.resolve(name), Files.readAllBytes(source.resolve(name)), access);
+      }
+    }
+    return changed;
+  }
+
+  static String readSettings(Path source) throws CommandException {
+    Path file = source.resolve(ServerSettings.FILE);
+    return TextFile.read(file, file.toString()).replace("\r\n", "\n");
   }
 
   static Optional<Host> findHost(Path directory, ClusterSpec spec) throws CommandException {
@@ -59,8 +85,7 @@ public record HostFiles(Path directory, ClusterSpec spec, Host host) {
   /** The files that a server reads only when it starts, by name. */
   Map<String, byte[]> settings(Server server) throws IOException, CommandException {
     Path source = directory.resolve(server.command());
-    String settings = TextFile.read(source.resolve(ServerSettings.FILE),
-        source.resolve(ServerSettings.FILE).toString()).replace("\r\n", "\n");
+    String settings = readSettings(source);
     Map<String, byte[]> files = new HashMap<>(Map.of(ServerSettings.FILE, settings.getBytes(UTF_8)));
     for (Map.Entry<String, String> file : BackupLocation.FILES.entrySet()) {
       if (settings.contains(file.getKey() + "="))

@@ -5,7 +5,6 @@ import io.spike.cli.context.ContextDirectory;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
-import io.spike.cli.init.spec.Sealer;
 import io.spike.cli.init.spec.Server;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -41,12 +39,14 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     }
     boolean staysConnected = sharesCaWithInstalledFiles();
     prepareDirectories();
-    Sealer sealer = SealerKey.createIfMissing(files.spec().sealer(), machine);
+    Path keeper = Path.of(Server.KEEPER.configDirectory());
+    new SealerKey(keeper, machine).update(files.spec(), keeper.resolve(RESTART_DUE))
+        .ifPresent(created -> console.out().print("Created the sealer's key: " + created.describe() + "\n"));
     publish(files.directory().resolve(ClusterSpec.FILE));
     publish(files.directory().resolve(SetupDirectory.HOST_FILE));
     if (!files.spec().usesSpire())
       publish(files.directory().resolve(Server.NEXUS.command()).resolve(ContextDirectory.BUNDLE));
-    boolean changed = false;
+    boolean changed = machine.installCompanions(files);
     // 'finish' takes new certificates as proof of new settings, so servers that work get them after their restart.
     boolean restartsFirst = staysConnected && machine.isReady(Server.KEEPER) && machine.isReady(Server.NEXUS);
     for (Map.Entry<Server, Map<String, byte[]>> each : settings.entrySet()) {
@@ -65,7 +65,6 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     }
     console.out().println(
         changed ? "Installed the files of " + files.host().name() + "." : "These files were already installed.");
-    console.out().print("Sealer: " + sealer.describe() + "\n");
   }
 
   private boolean sharesCaWithInstalledFiles() throws CommandException {
@@ -95,7 +94,8 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
       Ownership.giveTo(directory, user);
     if (!machine.canWrite(Server.NEXUS, directory))
       throw CommandException
-          .usage("the user " + user + " cannot write to " + directory + "; if only this cluster uses it, run 'chown -R "
+          .usage("the user " + user + " cannot write to " + directory
+              + "; if only this cluster uses it, run 'sudo chown -R "
               + user + " " + directory + "'. On a shared directory, that user needs the same ID on every host.");
   }
 
@@ -119,15 +119,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
   }
 
   private boolean copyCertificates(Server server) throws IOException {
-    Path target = Path.of(server.configDirectory());
-    PrivateFiles.Access access = file -> Ownership.letRead(file, machine.user(server));
-    boolean changed = false;
-    if (!files.spec().usesSpire()) {
-      for (String name : List.of(ContextDirectory.BUNDLE, ContextDirectory.KEY, ContextDirectory.CERTIFICATE)) {
-        changed |= PrivateFiles.write(target.resolve(name),
-            Files.readAllBytes(files.directory().resolve(server.command()).resolve(name)), access);
-      }
-    }
-    return changed;
+    return files.copyCertificates(files.directory().resolve(server.command()), Path.of(server.configDirectory()),
+        file -> Ownership.letRead(file, machine.user(server)));
   }
 }

@@ -33,6 +33,9 @@ public interface Machine {
   void start(Server server, HostFiles files, boolean hasNewSettings, boolean staysConnected)
       throws IOException, InterruptedException, CommandException;
 
+  /** Installs the files of the rotation controller and the regular check, if they can run here. Returns whether any changed. */
+  boolean installCompanions(HostFiles files) throws IOException, InterruptedException, CommandException;
+
   /** Whether a server is known to serve with the files that it has now. */
   boolean isReady(Server server) throws CommandException;
 }

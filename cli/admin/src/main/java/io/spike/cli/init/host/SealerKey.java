@@ -1,5 +1,6 @@
 package io.spike.cli.init.host;
 
+import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.Sealer;
 import io.spike.cli.init.spec.Server;
 import io.spike.cli.io.PrivateFiles;
@@ -12,43 +13,95 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
 
-/** Creates the key with which this host's Keeper encrypts its shard. An existing key is always kept. */
-final class SealerKey {
+/**
+ * The key with which this host's Keeper encrypts its shard: a file, or a link to a {@link TpmCredential}. An
+ * interrupted update can be repeated, and the Keeper can open its shard at every point of it.
+ */
+record SealerKey(Path directory, Machine machine) {
 
-  /** Where systemd puts the decrypted key, in memory and for the Keeper alone. */
-  private static final Path CREDENTIAL = Path.of("/run/credentials/spike-keeper.service", Sealer.KEY);
   private static final int KEY_BYTES = 32;
+  private static final String REPLACING = "replacing";
   private static final String ALTERNATIVES = "Pass a key service to 'spike init --sealer', or run 'spike init --sealer "
       + "key-file' if a stolen disk or snapshot may reveal this host's shard. Then install the new files.";
 
-  private SealerKey() {}
-
-  static Path tpmFile() {
-    return Path.of(Server.KEEPER.configDirectory()).resolve("sealer.cred");
-  }
-
-  /** Returns the sealer that this host really has. */
-  static Sealer createIfMissing(Sealer requested, Machine machine)
+  /**
+   * Creates the key if it is missing, if the TPM has changed, or if the cluster's description has a new sealer revision.
+   *
+   * @param restartDue the file to create if the Keeper may be running with another key
+   * @return the kind of key that was created
+   */
+  Optional<Sealer> update(ClusterSpec spec, Path restartDue)
       throws IOException, InterruptedException, CommandException {
+    Sealer requested = spec.sealer();
     if (requested.isKeyService())
-      return requested;
-    Path file = Path.of(Server.KEEPER.configDirectory()).resolve(Sealer.KEY);
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !Files.exists(tpmFile()))
-      create(requested, machine, file);
-    Sealer actual = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Sealer.KEY_FILE : Sealer.TPM;
-    if (requested.equals(Sealer.TPM) && !requested.equals(actual))
+      return Optional.empty();
+    if (requested.equals(Sealer.TPM) && isFile())
       throw new CommandException(ExitCode.CONFLICT,
           "this host already has a key file instead of a TPM key; if its Keeper has never "
-              + "had a shard, stop it and delete " + file + ". Otherwise, run 'spike init --sealer auto'.");
-    // The link lets all hosts have the same setting.
-    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS))
-      Files.createSymbolicLink(file, CREDENTIAL);
-    return actual;
+              + "had a shard, stop it and delete " + file() + ". Otherwise, run 'spike init --sealer auto'.");
+    // The revision of the installed key and, after a space, a value that changes with the key.
+    Path stateFile = directory.resolve("sealer.state");
+    String state = Files.exists(stateFile) ? Files.readString(stateFile) : " ";
+    TpmCredential previous = new TpmCredential(directory.resolve(Sealer.PREVIOUS_KEY));
+    // systemd does not start a service that has a credential which it cannot decrypt.
+    if (previous.exists() && !previous.canDecrypt())
+      previous.setAside();
+    boolean isUsable = isFile() || credential().canDecrypt();
+    boolean isReplaced = isUsable && !spec.sealerRevision().isEmpty() && !state.startsWith(spec.sealerRevision() + " ");
+    if (isReplaced && !state.equals(REPLACING)) {
+      keepAsPrevious(previous);
+      PrivateFiles.write(stateFile, REPLACING);
+    }
+    if (isReplaced)
+      create(isFile() ? Sealer.KEY_FILE : Sealer.TPM);
+    else if (!isUsable)
+      create(requested);
+    if (!isFile())
+      credential().link();
+    else if (credential().exists())
+      credential().setAside();
+    String current = spec.sealerRevision() + " "
+        + UUID.nameUUIDFromBytes(Files.readAllBytes(isFile() ? file() : credential().file()));
+    if (!current.equals(state) || Files.exists(credential().outdatedMarker()))
+      PrivateFiles.write(restartDue, "");
+    PrivateFiles.write(stateFile, current);
+    return isUsable && !isReplaced ? Optional.empty() : Optional.of(isFile() ? Sealer.KEY_FILE : Sealer.TPM);
   }
 
-  static void create(Sealer requested, Machine machine, Path file)
-      throws IOException, InterruptedException, CommandException {
+  private Path file() {
+    return directory.resolve(Sealer.KEY);
+  }
+
+  private boolean isFile() {
+    return Files.isRegularFile(file(), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private TpmCredential credential() {
+    return new TpmCredential(file());
+  }
+
+  private void keepAsPrevious(TpmCredential previous) throws IOException, InterruptedException, CommandException {
+    if (isFile())
+      writeFile(previous.key(), Files.readAllBytes(file()));
+    else
+      credential().copyTo(previous);
+  }
+
+  private void writeFile(Path file, byte[] key) throws IOException {
+    try {
+      // A link to a credential would keep its target, if that has the same content.
+      if (Files.isSymbolicLink(file))
+        Files.delete(file);
+      PrivateFiles.write(file, key, staged -> Ownership.letRead(staged, machine.user(Server.KEEPER)));
+    } finally {
+      Arrays.fill(key, (byte) 0);
+    }
+  }
+
+  private void create(Sealer requested) throws IOException, InterruptedException, CommandException {
     boolean needsTpm = !requested.equals(Sealer.KEY_FILE);
     if (needsTpm && !machine.supportsTpm())
       throw CommandException.usage("the sealer " + requested.value() + " needs a TPM, which only a host with systemd "
@@ -57,32 +110,19 @@ final class SealerKey {
     new SecureRandom().nextBytes(random);
     byte[] key = Base64.getEncoder().encode(random);
     try {
-      if (needsTpm)
-        encryptWithTpm(key, tpmFile());
-      else
-        PrivateFiles.write(file, key, staged -> Ownership.letRead(staged, machine.user(Server.KEEPER)));
+      if (!needsTpm) {
+        writeFile(file(), key);
+        return;
+      }
+      Programs.Result result = credential().write(key);
+      if (!result.succeeded())
+        throw new CommandException(ExitCode.UNAVAILABLE,
+            "this host has no usable TPM; one needs systemd 250 and the package tpm2-tools. " + ALTERNATIVES
+                + " The cause is:",
+            result.output().lines().toList());
     } finally {
       Arrays.fill(random, (byte) 0);
       Arrays.fill(key, (byte) 0);
     }
-  }
-
-  private static void encryptWithTpm(byte[] key, Path file) throws InterruptedException, CommandException {
-    String cause;
-    try {
-      // Without PCRs, because a firmware update would otherwise seal the cluster.
-      Programs.Result result = Programs.run(key, "systemd-creds", "encrypt", "--name=" + Sealer.KEY,
-          "--with-key=host+tpm2",
-          "--tpm2-pcrs=", "-", file.toString());
-      if (result.succeeded())
-        return;
-      cause = result.output();
-    } catch (IOException e) {
-      cause = String.valueOf(e.getMessage());
-    }
-    throw new CommandException(ExitCode.UNAVAILABLE,
-        "this host has no usable TPM; one needs systemd 250 and the package tpm2-tools. " + ALTERNATIVES
-            + " The cause is:",
-        cause.lines().toList());
   }
 }

@@ -70,7 +70,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
 
   @Override
   public String eraseCommand() {
-    return "systemctl stop spike-nexus spike-keeper && rm -r " + Server.NEXUS.dataDirectory() + " "
+    return "sudo systemctl stop spike-nexus spike-keeper && sudo rm -r " + Server.NEXUS.dataDirectory() + " "
         + Server.KEEPER.dataDirectory();
   }
 
@@ -101,17 +101,24 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
   }
 
   @Override
+  public boolean installCompanions(HostFiles files) throws IOException, InterruptedException, CommandException {
+    return new CompanionInstaller(files, console).install();
+  }
+
+  @Override
   public boolean isReady(Server server) throws CommandException {
     return healthStatus(server, "/ready") == 200;
   }
 
   private String dropIn(Server server, BackupLocation backup) {
-    Path credential = SealerKey.tpmFile();
+    TpmCredential key = new TpmCredential(Path.of(Server.KEEPER.configDirectory(), Sealer.KEY));
     String own = switch (server) {
-      // A missing backup disk is reported by the node, and must not keep it from starting.
-      case NEXUS ->
-        backup.isDirectory() ? "ReadWritePaths=-" + backup.target() + "\n\n[Unit]\nAfter=remote-fs.target\n" : "";
-      case KEEPER -> Files.exists(credential) ? "LoadCredentialEncrypted=" + Sealer.KEY + ":" + credential + "\n" : "";
+      // A missing or hung backup disk must not keep the node from starting, so systemd must neither wait for it nor
+      // touch it. 'strict' would remount it, and ReadWritePaths= would look it up.
+      case NEXUS -> backup.isDirectory() ? "ProtectSystem=full\n" : "";
+      case KEEPER -> key.formatDirectives()
+          + new TpmCredential(key.key().resolveSibling(Sealer.PREVIOUS_KEY)).formatDirectives()
+          + "ExecStartPre=+/bin/rm -f " + key.outdatedMarker() + "\n";
     };
     return """
         # Written by 'spike init install', which replaces this file.

@@ -21,10 +21,11 @@ import java.util.stream.Stream;
  * @param group the Raft group, which is new after a restore
  * @param revisions a random ID for each change, so that a host can refuse the files of an outdated copy
  * @param name the suffix of its contexts' names
+ * @param sealerRevision a random ID that makes each host replace its sealer key; empty until that is first needed
  * @param authorities the trusted CAs, of which the first signs; empty with SPIRE
  */
 public record ClusterSpec(UUID group, List<String> revisions, String name, String trustDomain, List<Host> hosts,
-    BackupLocation backup, Sealer sealer, String admin, List<Authority> authorities) {
+    BackupLocation backup, Sealer sealer, String sealerRevision, String admin, List<Authority> authorities) {
 
   public static final String FILE = "cluster.json";
   public static final String FIRST_REVISION = "first";
@@ -79,22 +80,32 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
     return hosts.stream().map(host -> host.url(port)).toList();
   }
 
+  public String contextName(String client) {
+    return client + "-" + name;
+  }
+
   public SpiffeId id(String path) {
     return SpiffeId.parse("spiffe://" + trustDomain + path);
   }
 
   public ClusterSpec withAuthorities(List<Authority> others) {
-    return new ClusterSpec(group, revisions, name, trustDomain, hosts, backup, sealer, admin, others);
+    return new ClusterSpec(group, revisions, name, trustDomain, hosts, backup, sealer, sealerRevision, admin, others);
+  }
+
+  public ClusterSpec withNewSealerKeys() {
+    return new ClusterSpec(group, revisions, name, trustDomain, hosts, backup, sealer, UUID.randomUUID().toString(),
+        admin, authorities);
   }
 
   public ClusterSpec withNewGroup() {
-    return new ClusterSpec(UUID.randomUUID(), List.of(FIRST_REVISION), name, trustDomain, hosts, backup, sealer, admin,
+    return new ClusterSpec(UUID.randomUUID(), List.of(FIRST_REVISION), name, trustDomain, hosts, backup, sealer,
+        sealerRevision, admin,
         authorities);
   }
 
   public ClusterSpec nextRevision() {
     return new ClusterSpec(group, Stream.concat(revisions.stream(), Stream.of(UUID.randomUUID().toString())).toList(),
-        name, trustDomain, hosts, backup, sealer, admin, authorities);
+        name, trustDomain, hosts, backup, sealer, sealerRevision, admin, authorities);
   }
 
   public String format() {
@@ -102,6 +113,8 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
         .add("name", name)
         .add("trustDomain", trustDomain).add("hosts", hosts.stream().map(Host::toFields).toList())
         .add("backup", backup.toFields()).add("sealer", sealer.value()).add("admin", admin);
+    if (!sealerRevision.isEmpty())
+      fields.add("sealerRevision", sealerRevision);
     return JsonFiles.format(
         usesSpire() ? fields : fields.add("authorities", authorities.stream().map(Authority::toFields).toList()));
   }
@@ -118,7 +131,8 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
               .map(each -> JsonFiles.string(each, "revisions")).toList(),
           text.apply("name"), text.apply("trustDomain"),
           JsonFiles.elements(json.get("hosts"), "hosts").stream().map(Host::fromJson).toList(),
-          BackupLocation.fromJson(json.get("backup")), new Sealer(text.apply("sealer")), text.apply("admin"),
+          BackupLocation.fromJson(json.get("backup")), new Sealer(text.apply("sealer")),
+          json.containsKey("sealerRevision") ? text.apply("sealerRevision") : "", text.apply("admin"),
           json.containsKey("authorities")
               ? JsonFiles.elements(json.get("authorities"), "authorities").stream().map(Authority::fromJson).toList()
               : List.of());

@@ -5,7 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /** Derives the Docker Compose file that runs a host's servers from the files beside it. */
 public final class ComposeFile {
@@ -16,11 +18,15 @@ public final class ComposeFile {
 
   private ComposeFile() {}
 
-  public static String format(ClusterSpec spec) throws IOException {
+  /** Compose recreates a container only if its configuration changes, so labels stand for the files that it reads once. */
+  public static String format(ClusterSpec spec, Map<String, byte[]> bucketFiles) throws IOException {
+    String bucketRevision = UUID.nameUUIDFromBytes(bucketFiles.getOrDefault(BackupLocation.CA, new byte[0])).toString();
     try (InputStream template = Objects.requireNonNull(ComposeFile.class.getResourceAsStream(FILE))) {
       return new String(template.readAllBytes(), UTF_8).lines()
           .filter(line -> spec.backup().isDirectory() || !line.contains("@BACKUP@"))
-          .map(line -> line.replace("@BACKUP@", spec.backup().target()) + "\n").collect(joining());
+          .map(line -> line.replace("@BACKUP@", spec.backup().target()).replace("@BUCKET_CA@", bucketRevision)
+              .replace("@SEALER@", spec.sealerRevision()) + "\n")
+          .collect(joining());
     }
   }
 }

@@ -9,6 +9,8 @@ public record Sealer(String value) {
   public static final Sealer KEY_FILE = new Sealer("key-file");
   public static final String VARIABLE = "SPIKE_KEEPER_SEALER";
   public static final String KEY = "sealer.key";
+  /** The key before the last replacement, with which the Keeper opens its file once more. */
+  public static final String PREVIOUS_KEY = "previous.key";
 
   public Sealer {
     if (!value.matches("auto|tpm|key-file|(aws-kms|pkcs11):[A-Za-z0-9._:/?&;=%+-]+"))

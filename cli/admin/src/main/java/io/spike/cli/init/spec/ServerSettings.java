@@ -6,6 +6,7 @@ import io.spike.api.cluster.ProblemCode;
 import io.spike.cli.context.ContextDirectory;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidConfig;
+import io.spike.identity.WorkloadApi;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Derives the environment file of each server. */
+/** Derives the environment file of each server and companion. */
 public final class ServerSettings {
 
   public static final String FILE = "settings.env";
@@ -26,21 +27,31 @@ public final class ServerSettings {
 
   /** @param bucketFiles those of {@link BackupLocation#FILES} that the cluster has */
   public static String format(ClusterSpec spec, Host host, Server server, Set<String> bucketFiles) {
-    SortedMap<String, String> settings = new TreeMap<>(
+    // The hosts must be installed again when this line appears, which checks the requirement.
+    String comment = server == Server.KEEPER && spec.sealer().equals(Sealer.TPM)
+        ? "# The key file must come from the TPM.\n"
+        : "";
+    return format(spec, server.configDirectory(), comment,
         server == Server.KEEPER ? keeper(spec, host) : nexus(spec, host, bucketFiles));
+  }
+
+  public static String format(ClusterSpec spec, Companion companion) {
+    return format(spec, companion.configDirectory(), "",
+        Map.of("SPIKE_ADDR", String.join(",", spec.urls(Port.API)),
+            WorkloadApi.ENDPOINT_VARIABLE, spec.usesSpire() ? SpireEntries.SOCKET : "",
+            "SPIKE_ROTATOR_TARGETS", companion == Companion.ROTATOR ? Companion.TARGETS_FILE : ""));
+  }
+
+  private static String format(ClusterSpec spec, String directory, String comment, Map<String, String> own) {
+    SortedMap<String, String> settings = new TreeMap<>(own);
     settings.put(Roles.TRUST_DOMAIN, spec.trustDomain());
     if (!spec.usesSpire()) {
-      settings.put(SvidConfig.CERT_FILE, server.configDirectory() + "/" + ContextDirectory.CERTIFICATE);
-      settings.put(SvidConfig.KEY_FILE, server.configDirectory() + "/" + ContextDirectory.KEY);
-      settings.put(SvidConfig.BUNDLE_FILE, server.configDirectory() + "/" + ContextDirectory.BUNDLE);
+      settings.put(SvidConfig.CERT_FILE, directory + "/" + ContextDirectory.CERTIFICATE);
+      settings.put(SvidConfig.KEY_FILE, directory + "/" + ContextDirectory.KEY);
+      settings.put(SvidConfig.BUNDLE_FILE, directory + "/" + ContextDirectory.BUNDLE);
     }
-    return "# Written by 'spike init', which replaces this file. Put your own settings into " + server.overridesFile()
-        + ".\n"
-        // The hosts must then be installed again, which checks the requirement.
-        + (server == Server.KEEPER && spec.sealer().equals(Sealer.TPM)
-            ? "# The key file must come from the TPM.\n"
-            : "")
-        + settings.entrySet().stream().filter(setting -> !setting.getValue().isEmpty())
+    return "# Written by 'spike init', which replaces this file. Put your own settings into " + directory + ".env.\n"
+        + comment + settings.entrySet().stream().filter(setting -> !setting.getValue().isEmpty())
             .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n").collect(joining());
   }
 
@@ -49,10 +60,13 @@ public final class ServerSettings {
         "SPIKE_KEEPER_TLS_PORT", listener(host, Port.KEEPER),
         Server.KEEPER.healthVariable(), listener(host, Port.KEEPER_HEALTH),
         "SPIKE_KEEPER_SEALED_FILE", Server.KEEPER.dataDirectory() + "/shards.sealed",
-        Sealer.VARIABLE,
-        spec.sealer().isKeyService()
-            ? spec.sealer().value()
-            : "key-file:" + Server.KEEPER.configDirectory() + "/" + Sealer.KEY);
+        Sealer.VARIABLE, spec.sealer().isKeyService() ? spec.sealer().value() : keyFile(Sealer.KEY),
+        "SPIKE_KEEPER_PREVIOUS_SEALER",
+        spec.sealer().isKeyService() || spec.sealerRevision().isEmpty() ? "" : keyFile(Sealer.PREVIOUS_KEY));
+  }
+
+  private static String keyFile(String name) {
+    return "key-file:" + Server.KEEPER.configDirectory() + "/" + name;
   }
 
   private static Map<String, String> nexus(ClusterSpec spec, Host host, Set<String> bucketFiles) {

@@ -14,11 +14,14 @@ public final class SpireEntries {
   private SpireEntries() {}
 
   public static String forCluster(ClusterSpec spec) {
-    StringBuilder script = start("Registers the servers and the administrator.");
+    StringBuilder script = start("Registers the services and the administrator.");
     for (Host host : spec.hosts()) {
       script.append(entry(spec, host, Role.KEEPER.path(), Server.KEEPER.service(), ""));
       script.append(
           entry(spec, host, Role.NEXUS.path(), Server.NEXUS.service(), host.isAddress() ? "" : " -dns " + host.name()));
+      for (Companion companion : Companion.values()) {
+        script.append(entry(spec, host, companion.path(), companion.service(), ""));
+      }
     }
     return script + entry(spec, spec.hosts().getFirst(), ClientRole.SUPERUSER.path(spec.admin()), spec.admin(), "");
   }

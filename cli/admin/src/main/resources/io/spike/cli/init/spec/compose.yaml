@@ -38,6 +38,7 @@ services:
     <<: *server
     command: [keeper]
     env_file: keeper/settings.env
+    labels: {spike.sealer-revision: "@SEALER@"}
     environment: {SPIKE_JVM_OPTIONS: -Xmx128m}
     volumes:
       - keeper-config:/etc/spike/keeper:ro
@@ -47,10 +48,12 @@ services:
     <<: *server
     command: [nexus]
     env_file: nexus/settings.env
+    labels: {spike.bucket-ca-revision: "@BUCKET_CA@"}
     volumes:
       - nexus-config:/etc/spike/nexus:ro
       - nexus-data:/var/lib/spike/nexus
-      - @BACKUP@:@BACKUP@
+      # With rslave, the node sees a disk that is mounted at @BACKUP@ after its start.
+      - @BACKUP@:@BACKUP@:rslave
 
 volumes:
   installed:

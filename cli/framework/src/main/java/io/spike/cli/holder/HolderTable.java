@@ -1,4 +1,4 @@
-package io.spike.cli.operator;
+package io.spike.cli.holder;
 
 import io.spike.api.HoldersResponse;
 import io.spike.api.UncoveredBackup;
@@ -13,7 +13,7 @@ public final class HolderTable {
 
   private HolderTable() {}
 
-  static void print(HoldersResponse holders, PrintStream out) {
+  public static void print(HoldersResponse holders, PrintStream out) {
     Table table = new Table("HOLDER", "FINGERPRINT", "STATE", "LAST PROOF", "KEY EXPIRES");
     holders.holders().forEach(holder -> table.row(holder.name(), holder.fingerprint(), holder.state(),
         dateOf(holder.lastProof()), dateOf(holder.expiresAt())));
