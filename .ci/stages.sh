@@ -20,7 +20,8 @@ stage_lint() {
     scripts/{admission-policies,chaos,coverage,find-java,kubernetes,maven-log,mutations,nightly,release,release-check,reproduce}.sh \
     scripts/test-{old-data,tools,upgrade}.sh scripts/{release,test/kube}/*.sh \
     scripts/test/{arm64,dev-cluster,kind,kube-cluster,portable,quick-start,smoke,steps,test-image,upgrade-records,upgrade-unsafe-settings,x86-64-v2}.sh \
-    scripts/test/{compose,docker-sandbox,init-spire,install-and-restore,machines,systemd-machines}.sh \
+    scripts/test/{compose,docker-sandbox,first-year,init-spire,machines,systemd-machines}.sh \
+    deploy/debian/usr/share/spike/check{,-sealer} \
     nexus/console/bundle.sh examples/spring-boot/demo.sh deploy/{check,package}.sh deploy/helm/spike/bin/kubectl-spike
   actionlint
   scripts/version.py

@@ -32,7 +32,7 @@ step_rotation() {
 step_old_data() { scripts/compatibility.py; scripts/test-old-data.sh; }
 step_upgrade() { short_lived scripts/test-upgrade.sh; }
 step_clients() { short_lived scripts/vault-clients.sh; short_lived scripts/go-clients.sh; }
-step_package() { SPIKE_TEST_DEBIAN_ROOT=$PWD/target/tools/debian-root scripts/test/install-and-restore.sh; }
+step_package() { SPIKE_TEST_DEBIAN_ROOT=$PWD/target/tools/debian-root scripts/test/first-year.sh; }
 # shellcheck disable=SC2119 # it takes Maven options
 step_pods() { pod_tests; }
 

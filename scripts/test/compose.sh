@@ -37,6 +37,17 @@ compose 1 up -d
 expect 0 'Problems  none' spike init finish
 start_times | diff before -
 
+section 'A new CA comes with a new sealer key'
+sealer_key() { compose 1 exec -T keeper sha256sum /etc/spike/keeper/sealer.key; }
+old_key=$(sealer_key)
+spike init replace-ca now
+compose 1 up -d
+expect 0 'Problems  none' spike init finish
+[ "$(sealer_key)" != "$old_key" ] || fail 'the sealer key was kept'
+compose 1 kill
+compose 1 up -d
+eventually spike status --check
+
 section 'Three hosts'
 spike init --host 127.0.0.1=a --host 127.0.0.2=b --host 127.0.0.3=c
 for host in 1 2 3; do compose $host up -d; done

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows a cluster from `spike init` through its life, with the Debian package under real systemd. Requires root.
+# Grows a cluster from `spike init` to three machines, replaces its CA and restores it, under real systemd. Requires root.
 # Usage: scripts/test/machines.sh [PACKAGE-DIRECTORY]
 set -euo pipefail
 # shellcheck source=scripts/test/systemd-machines.sh
@@ -58,7 +58,10 @@ expect 2 '--sealer key-file' on a spike init install typo/hosts/a.example.org
 on a test ! -e /etc/spike/keeper/sealer.key || fail 'a key file was created although nobody chose it'
 
 section 'The five commands of the manual'
-install_as_documented a
+read_manual getting-started/production.md 'One machine'
+# This machine has no TPM.
+commands[0]+=' --sealer key-file'
+for command in "${commands[@]}"; do expect 0 '' on a env USER=kim sh -c "${command#sudo }"; done
 on a spike status | grep -x 'Accepted  no-redundancy'
 expect 0 '<html' on a curl -fsS --cacert /etc/spike/ca.crt https://a.example.org:8200/ui/
 on a spike audit storage | grep '^Size limit  [1-9]'
@@ -67,7 +70,7 @@ expect 1 'Permission denied' on a runuser -u spike-keeper cat /etc/spike/nexus/t
 section 'Running them again changes nothing'
 snapshot() { on a sh -c 'find spike-cluster /etc/spike -type f -printf "%p %T@\n" | sort; systemctl show -p MainPID spike-nexus spike-keeper'; }
 snapshot > before
-for command in "${commands[@]:0:3}"; do on a env USER=kim sh -c "$command" > /dev/null; done
+for command in "${commands[@]:0:3}"; do on a env USER=kim sh -c "${command#sudo }" > /dev/null; done
 snapshot | diff before -
 
 section 'The directory leaves the machine, and an application starts with it'
@@ -97,7 +100,7 @@ eventually on laptop spike status --check
 eventually on a sh -c 'journalctl -u shop | grep "the secrets are current again"'
 
 section 'A person has a name'
-expect 0 spiffe://spike.ist/person/ann on laptop spike init certificate ann
+expect 0 spiffe://a.example.org/person/ann on laptop spike init certificate ann
 as_ann context import spike-cluster/clients/ann
 on laptop spike access grant person:ann load/ --as editor
 expect 3 '' as_ann secret get shop/db
@@ -166,7 +169,7 @@ echo "all $(wc -l < written) writes succeeded"
 section 'Whoever has the CA gets back in'
 on laptop spike init certificate bob --role superuser
 on laptop env SPIKE_CONFIG=bob.json sh -ec 'spike context import spike-cluster/clients/bob
-  spike auth block spiffe://spike.ist/spike/pilot/role/superuser/kim; spike auth block person:ann' > /dev/null
+  spike auth block spiffe://a.example.org/spike/pilot/role/superuser/kim; spike auth block person:ann' > /dev/null
 expect 3 '' on laptop spike secret get shop/db
 expect 3 --admin on laptop spike init finish
 on laptop spike init --admin lee

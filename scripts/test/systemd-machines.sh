@@ -7,14 +7,21 @@
 declare -A addresses=([a]=198.18.0.11 [b]=198.18.0.12 [c]=198.18.0.13 [d]=198.18.0.14 [laptop]=198.18.0.20)
 docker network create --internal --subnet 198.18.0.0/24 machines > /dev/null
 
-docker run --name package --network none -v "$packages:/packages:ro" localhost/debian sh -ec '
-  dpkg -i /packages/spike_*.deb
-  : > /etc/machine-id
-  systemctl mask getty.target
-  # Six servers share this processor, and the optimizing compiler would only take its time.
-  printf "[Manager]\nDefaultEnvironment=SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1\n" > /etc/systemd/system.conf'
-docker commit package localhost/machine > /dev/null
-docker rm package > /dev/null
+# Makes the image that `boot` uses, with the package in directory $1.
+install_package() {
+  docker run --name package --network none -v "$1:/packages:ro" localhost/debian sh -ec '
+    dpkg -i /packages/spike_*.deb
+    : > /etc/machine-id
+    systemctl mask getty.target
+    systemctl disable postgresql
+    useradd -m -s /bin/bash kim
+    printf "Defaults env_keep += SYSTEMD_TPM2_DEVICE\nkim ALL=(ALL:ALL) NOPASSWD: ALL\n" > /etc/sudoers.d/kim
+    # Six servers share this processor, and the optimizing compiler would only take its time.
+    printf "[Manager]\nDefaultEnvironment=SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1\n" > /etc/systemd/system.conf'
+  docker commit package localhost/machine > /dev/null
+  docker rm package > /dev/null
+}
+install_package "$packages"
 
 # Runs a command on machine $1. Only `copy` passes input.
 on() { docker exec ${with_input:+-i} -w /root "machine-$1" "${@:2}"; }
@@ -34,6 +41,7 @@ boot() {
       umount -R /sys/fs/cgroup
       mount -t cgroup2 cgroup2 /sys/fs/cgroup
       mount --make-rshared /
+      [ -z "$SYSTEMD_TPM2_DEVICE" ] || echo "DefaultEnvironment=SYSTEMD_TPM2_DEVICE=$SYSTEMD_TPM2_DEVICE" >> /etc/systemd/system.conf
       [ -z "$SYSTEMD_TPM2_DEVICE" ] || swtpm socket --tpm2 --daemon --tpmstate dir=/var/local --flags not-need-init,startup-clear \
         --server type=unixio,path=/run/tpm --ctrl type=unixio,path=/run/tpm.ctrl
       exec /sbin/init' > /dev/null
@@ -43,14 +51,16 @@ boot() {
 # Copies directory $2 of machine $1 to directory $4 of machine $3.
 copy() { on "$1" tar -C "$2" -c . | with_input=yes on "$3" sh -ec "rm -rf $4; mkdir -p $4; tar -C $4 -x"; }
 
-# Runs the manual's five commands for one machine, and leaves them in $commands.
-install_as_documented() {
-  local command
-  mapfile -t commands < <(sed -n '/^## One machine/,/^## Keep/s/^\$ \(sudo \)\?//p' "$root/docs/getting-started/production.md")
-  [ ${#commands[@]} = 5 ] || fail "the manual has ${#commands[@]} commands"
-  # This machine has no TPM.
-  commands[0]+=' --sealer key-file'
-  for command in "${commands[@]}"; do expect 0 '' on "$1" env USER=kim sh -c "$command"; done
+# Sets $commands to those under heading $2 of the manual's page $1: the lines of `sh` blocks, and the prompts of `console` blocks.
+read_manual() {
+  mapfile -d '' -t commands < <(awk -v heading="$2" '
+    { sub(/^ +/, "") }
+    /^```/ { block = block ? "" : $0; next }
+    !block && /^#/ { sub(/^#+ /, ""); is_inside = $0 == heading }
+    !is_inside { next }
+    block == "```sh" || (block == "```console" && sub(/^\$ /, "")) { printf "%s%s", count++ ? "\0" : "", $0; next }
+    block == "```console" && sub(/^> /, "") { printf "\n%s", $0 }' "$root/docs/$1")
+  [ ${#commands[@]} -gt 0 ] || fail "$1 has no commands under '$2'"
 }
 
 print_logs() {
