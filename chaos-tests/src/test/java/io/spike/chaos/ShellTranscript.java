@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The commands in a page's {@code console} blocks, with the output that it shows. CONTRIBUTING.md has the rules. */
 record ShellTranscript(List<Step> steps) {
 
-  private static final Pattern BLOCK = Pattern.compile("(?m)(?<notRun>^ *\\*Not run by the tests: .+\\*\\n+)?"
+  private static final Pattern BLOCK = Pattern.compile("(?m)(?<notRun>^ *<!-- Not run by the tests: .+ -->\\n+)?"
       + "^(?<indent> *)```(?<language>.*)\\n(?<body>(?s:.*?))^ *```$");
   private static final Set<String> COMMAND_LANGUAGES = Set.of("", "sh", "bash", "shell", "zsh", "console");
   private static final Pattern EXIT_COMMENT = Pattern.compile(" # .*exits with (\\d+)");
@@ -38,7 +38,7 @@ record ShellTranscript(List<Step> steps) {
         continue;
       if (!block.group("language").equals("console") || !body.startsWith("$ ")) {
         throw new AssertionError(
-            "make this a console block, or put '*Not run by the tests: REASON.*' before it:\n" + body);
+            "make this a console block, or put '<!-- Not run by the tests: REASON. -->' before it:\n" + body);
       }
       for (String step : body.substring(2).split("(?m)^\\$ ", -1)) {
         String[] lines = step.split("\n(?!>[ \n])", 2);
