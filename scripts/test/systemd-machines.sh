@@ -44,6 +44,8 @@ boot() {
       [ -z "$SYSTEMD_TPM2_DEVICE" ] || echo "DefaultEnvironment=SYSTEMD_TPM2_DEVICE=$SYSTEMD_TPM2_DEVICE" >> /etc/systemd/system.conf
       [ -z "$SYSTEMD_TPM2_DEVICE" ] || swtpm socket --tpm2 --daemon --tpmstate dir=/var/local --flags not-need-init,startup-clear \
         --server type=unixio,path=/run/tpm --ctrl type=unixio,path=/run/tpm.ctrl
+      # By default, three power cuts lock this TPM.
+      [ -z "$SYSTEMD_TPM2_DEVICE" ] || tpm2_dictionarylockout -T "$SYSTEMD_TPM2_DEVICE" --setup-parameters --max-tries 100
       exec /sbin/init' > /dev/null
   eventually on "$1" systemctl is-active multi-user.target
 }

@@ -187,7 +187,7 @@ public enum ProblemCode {
 
   SEALER_KEY_CHANGED(Severity.WARNING,
       "A Keeper's next start may get a key that does not open its saved shard.",
-      "Restart that Keeper while the cluster is unsealed, as 'sudo spike init install' does, or put the old key back.",
+      "While the cluster is unsealed, run 'sudo spike init install' on that host; without 'spike init', restart the Keeper.",
       "spike status --require-saved-shards"),
 
   SEALED_AFTER_RESTART(Severity.WARNING,

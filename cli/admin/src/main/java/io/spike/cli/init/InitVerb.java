@@ -17,7 +17,6 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -56,9 +55,10 @@ abstract class InitVerb implements Verb {
 
   private static void returnFiles(SudoUser user, Console console) {
     try {
-      // Any other directory was refused, and has nothing of this command.
-      if (Files.exists(user.directory().resolve(ClusterState.FILE)))
-        user.returnFiles();
+      var _ = ClusterState.read(user.directory());
+      user.returnFiles();
+    } catch (CommandException _) {
+      // The command has refused this directory, and written nothing into it.
     } catch (IOException | UncheckedIOException e) {
       console
           .notice("some files still belong to root (" + e.getMessage() + "); run 'sudo chown -R " + user.name() + ": "

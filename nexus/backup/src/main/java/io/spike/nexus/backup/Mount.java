@@ -35,11 +35,16 @@ record Mount(String device, String point, String type, String source) {
       }
       String point = unescape(fields.get(1)).replaceAll("/+$", "");
       // Not mountinfo: systemd's sandbox and containers bind the empty mount point itself. The dot triggers an automount.
-      if (!point.isEmpty() && real.startsWith(point + "/") && Files.getAttribute(Path.of(point, "."), "unix:dev")
-          .equals(Files.getAttribute(Path.of(point, ".."), "unix:dev"))) {
+      // A deeper mount can serve the directory although this one is missing.
+      if (!point.isEmpty() && real.startsWith(point + "/") && hasSameDevice(Path.of(point, "."), Path.of(point, ".."))
+          && hasSameDevice(Path.of(real, "."), Path.of(point, "."))) {
         throw new IOException(point + " is in " + fstab + ", but is not mounted");
       }
     }
+  }
+
+  private static boolean hasSameDevice(Path first, Path second) throws IOException {
+    return Files.getAttribute(first, "unix:dev").equals(Files.getAttribute(second, "unix:dev"));
   }
 
   /**

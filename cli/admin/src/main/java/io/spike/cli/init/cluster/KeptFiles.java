@@ -34,9 +34,8 @@ public record KeptFiles(ClusterAccess cluster) {
     List<Path> epochs = saved.stream().filter(epoch -> !areReplaced || epoch.endsWith("epoch-" + key.epoch())).toList();
     if (areReplaced && (hasNewHolders || epochs.size() < saved.size()))
       out.print("Plain shards from before root epoch " + key.epoch()
-          + " no longer unseal the cluster, but they still decrypt\n"
-          + "earlier backups. Destroy them, also in " + directory.shards()
-          + ", unless you need them for a backup outside the target.\n");
+          + " no longer unseal the cluster, but they still decrypt earlier backups.\nDestroy them, also in "
+          + directory.shards() + ", unless you keep backups outside the target or from before a restore.\n");
     out.println("Move these off this machine. The servers and your context do not need them.");
     epochs.forEach(epoch -> out.println("  " + epoch));
     if (!epochs.isEmpty())

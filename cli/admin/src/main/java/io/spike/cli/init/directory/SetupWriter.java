@@ -74,12 +74,13 @@ public final class SetupWriter {
     return new Changes(changed, clients.update(renew));
   }
 
-  private void writeSharedFiles() throws IOException {
+  private void writeSharedFiles() throws IOException, CommandException {
     PrivateFiles.write(setup.root().resolve(".gitignore"), "# This directory has private keys.\n*\n");
     writeBucketFiles(setup.root());
     if (spec.usesSpire()) {
       PrivateFiles.write(setup.root().resolve(SpireEntries.FILE), SpireEntries.forCluster(spec));
-      PrivateFiles.write(setup.root().resolve(SpireEntries.FINISH_FILE), SpireEntries.forFinish(spec));
+      PrivateFiles.write(setup.root().resolve(SpireEntries.FINISH_FILE),
+          SpireEntries.forFinish(spec, !setup.sudoForRestore().isEmpty()));
     } else {
       PrivateFiles.write(setup.root().resolve(ContextDirectory.BUNDLE), Pem.of(spec.bundle()));
     }

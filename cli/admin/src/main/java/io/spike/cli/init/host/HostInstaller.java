@@ -6,6 +6,7 @@ import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
 import io.spike.cli.init.spec.ClusterSpec;
 import io.spike.cli.init.spec.Server;
+import io.spike.cli.init.spec.ServerSettings;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public record HostInstaller(HostFiles files, Machine machine, Console console) {
     boolean staysConnected = sharesCaWithInstalledFiles();
     prepareDirectories();
     Path keeper = Path.of(Server.KEEPER.configDirectory());
-    new SealerKey(keeper, machine).update(files.spec(), keeper.resolve(RESTART_DUE))
+    new SealerKey(keeper, Path.of(ServerSettings.SHARD_FILE), machine).update(files.spec(), keeper.resolve(RESTART_DUE))
         .ifPresent(created -> console.out().print("Created the sealer's key: " + created.describe() + "\n"));
     publish(files.directory().resolve(ClusterSpec.FILE));
     publish(files.directory().resolve(SetupDirectory.HOST_FILE));

@@ -18,9 +18,9 @@ import java.util.UUID;
 
 /**
  * The key with which this host's Keeper encrypts its shard: a file, or a link to a {@link TpmCredential}. An
- * interrupted update can be repeated, and the Keeper can open its shard at every point of it.
+ * interrupted update can be repeated, and never loses the key that opens the saved shard.
  */
-record SealerKey(Path directory, Machine machine) {
+record SealerKey(Path directory, Path shardFile, Machine machine) {
 
   private static final int KEY_BYTES = 32;
   private static final String REPLACING = "replacing";
@@ -56,9 +56,9 @@ record SealerKey(Path directory, Machine machine) {
       PrivateFiles.write(stateFile, REPLACING);
     }
     if (isReplaced)
-      create(isFile() ? Sealer.KEY_FILE : Sealer.TPM);
+      create(isFile() ? Sealer.KEY_FILE : Sealer.TPM, /* replacesUsableKey= */ true);
     else if (!isUsable)
-      create(requested);
+      create(requested, /* replacesUsableKey= */ false);
     if (!isFile())
       credential().link();
     else if (credential().exists())
@@ -83,11 +83,17 @@ record SealerKey(Path directory, Machine machine) {
     return new TpmCredential(file());
   }
 
+  /** The Keeper may not have used the key of the last replacement yet. The previous key then stays. */
   private void keepAsPrevious(TpmCredential previous) throws IOException, InterruptedException, CommandException {
-    if (isFile())
-      writeFile(previous.key(), Files.readAllBytes(file()));
-    else
+    if (isFile()) {
+      if (!Files.isRegularFile(previous.key()) || !Files.exists(shardFile)
+          || Files.getLastModifiedTime(shardFile).compareTo(Files.getLastModifiedTime(file())) >= 0)
+        writeFile(previous.key(), Files.readAllBytes(file()));
+      return;
+    }
+    if (credential().isLoaded() || !previous.exists() || !Files.exists(credential().outdatedMarker()))
       credential().copyTo(previous);
+    PrivateFiles.write(credential().outdatedMarker(), "");
   }
 
   private void writeFile(Path file, byte[] key) throws IOException {
@@ -101,7 +107,8 @@ record SealerKey(Path directory, Machine machine) {
     }
   }
 
-  private void create(Sealer requested) throws IOException, InterruptedException, CommandException {
+  private void create(Sealer requested, boolean replacesUsableKey)
+      throws IOException, InterruptedException, CommandException {
     boolean needsTpm = !requested.equals(Sealer.KEY_FILE);
     if (needsTpm && !machine.supportsTpm())
       throw CommandException.usage("the sealer " + requested.value() + " needs a TPM, which only a host with systemd "
@@ -114,10 +121,14 @@ record SealerKey(Path directory, Machine machine) {
         writeFile(file(), key);
         return;
       }
-      Programs.Result result = credential().write(key);
+      // A TPM that was only busy a moment ago must not cost the key.
+      if (!replacesUsableKey && credential().canDecrypt())
+        throw new CommandException(ExitCode.UNAVAILABLE, "the TPM did not respond for a moment; run this again.");
+      Programs.Result result = credential().write(key, /* keepsOldFile= */ !replacesUsableKey);
       if (!result.succeeded())
         throw new CommandException(ExitCode.UNAVAILABLE,
-            "this host has no usable TPM; one needs systemd 250 and the package tpm2-tools. " + ALTERNATIVES
+            "this host has no usable TPM; one needs systemd 250 and the package tpm2-tools, and must not be "
+                + "locked out. " + ALTERNATIVES
                 + " The cause is:",
             result.output().lines().toList());
     } finally {

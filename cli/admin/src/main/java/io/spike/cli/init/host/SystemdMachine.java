@@ -27,6 +27,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
 
   static final String RUNNING = "/run/systemd/system";
   private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/tmp", "/var/tmp", "/run/user");
+  /** These stay read-only with ProtectSystem=full. */
+  private static final List<String> SYSTEM_DIRECTORIES = List.of("/usr", "/etc", "/boot", "/efi");
   private static final int PROBE_MILLIS = 3000;
   /** A node responds with 503 while its start can still fail, but also while it waits for other hosts or for admission. */
   private static final int MAX_STARTING_RESPONSES = 20;
@@ -115,7 +117,7 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     String own = switch (server) {
       // A missing or hung backup disk must not keep the node from starting, so systemd must neither wait for it nor
       // touch it. 'strict' would remount it, and ReadWritePaths= would look it up.
-      case NEXUS -> backup.isDirectory() ? "ProtectSystem=full\n" : "";
+      case NEXUS -> backup.isDirectory() ? "ProtectSystem=full\n" + allowSystemDirectory(backup) : "";
       case KEEPER -> key.formatDirectives()
           + new TpmCredential(key.key().resolveSibling(Sealer.PREVIOUS_KEY)).formatDirectives()
           + "ExecStartPre=+/bin/rm -f " + key.outdatedMarker() + "\n";
@@ -127,6 +129,12 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
         EnvironmentFile=%s/%s
         EnvironmentFile=-%s
         %s""".formatted(server.configDirectory(), ServerSettings.FILE, server.overridesFile(), own);
+  }
+
+  private static String allowSystemDirectory(BackupLocation backup) {
+    return SYSTEM_DIRECTORIES.stream().anyMatch(Path.of(backup.target())::startsWith)
+        ? "ReadWritePaths=-" + backup.target() + "\n"
+        : "";
   }
 
   private void await(Server server, boolean untilReady) throws IOException, InterruptedException, CommandException {

@@ -17,7 +17,9 @@ record TpmCredential(Path key) {
 
   private static final String DECRYPT = "systemd-creds decrypt --name=\"$1\" \"$2\" -";
   /** Without PCRs, because a firmware update would otherwise seal the cluster. */
-  private static final String ENCRYPT = "systemd-creds encrypt --name=\"$3\" --with-key=host+tpm2 --tpm2-pcrs= - \"$4\"";
+  private static final String ENCRYPT = "systemd-creds encrypt --name=\"$3\" --with-key=host+tpm2 --tpm2-pcrs= - \"$4\""
+      // A TPM that is locked out still encrypts.
+      + " && systemd-creds decrypt --name=\"$3\" \"$4\" - > /dev/null";
 
   private String name() {
     return String.valueOf(key.getFileName());
@@ -45,13 +47,19 @@ record TpmCredential(Path key) {
     return exists() && run(new byte[0], DECRYPT + " > /dev/null", this).succeeded();
   }
 
-  Programs.Result write(byte[] plaintext) throws IOException, InterruptedException {
-    return replace(plaintext, ENCRYPT, this);
+  /** Whether a running Keeper has a key from this credential. */
+  boolean isLoaded() {
+    return Files.exists(key);
   }
 
-  /** A credential is bound to its name, so this encrypts the key again. */
+  Programs.Result write(byte[] plaintext, boolean keepsOldFile) throws IOException, InterruptedException {
+    return replace(plaintext, ENCRYPT, this, keepsOldFile);
+  }
+
+  /** Copies the running Keeper's key, or else the stored one. A credential is bound to its name, so this encrypts it again. */
   void copyTo(TpmCredential copy) throws IOException, InterruptedException, CommandException {
-    Programs.Result result = replace(new byte[0], DECRYPT + " | " + ENCRYPT, copy);
+    Programs.Result result = replace(new byte[0], (isLoaded() ? "cat \"$5\"" : DECRYPT) + " | " + ENCRYPT, copy,
+        /* keepsOldFile= */ false);
     if (!result.succeeded())
       throw new CommandException(ExitCode.UNAVAILABLE, "the TPM could not copy the sealer's key:",
           result.output().lines().toList());
@@ -78,12 +86,12 @@ record TpmCredential(Path key) {
     return Path.of(file() + ".staged");
   }
 
-  private Programs.Result replace(byte[] input, String script, TpmCredential target)
+  private Programs.Result replace(byte[] input, String script, TpmCredential target, boolean keepsOldFile)
       throws IOException, InterruptedException {
     try {
       Programs.Result result = run(input, script, target);
       if (result.succeeded()) {
-        if (target.exists() && !target.canDecrypt())
+        if (keepsOldFile && target.exists())
           target.setAside();
         PrivateFiles.write(target.file(), Files.readAllBytes(target.stagedFile()));
       }
@@ -96,6 +104,6 @@ record TpmCredential(Path key) {
   private Programs.Result run(byte[] input, String script, TpmCredential target)
       throws IOException, InterruptedException {
     return Programs.run(input, "/bin/bash", "-o", "pipefail", "-c", script, "spike", name(), file().toString(),
-        target.name(), target.stagedFile().toString());
+        target.name(), target.stagedFile().toString(), key.toString());
   }
 }

@@ -30,6 +30,8 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
   public static final String FILE = "cluster.json";
   public static final String FIRST_REVISION = "first";
   private static final int FORMAT = 1;
+  /** Has a sealer revision. 0.4.0 must refuse it, because it would keep the stolen keys. */
+  private static final int FORMAT_WITH_SEALER_REVISION = 2;
   private static final int MAX_HOSTS = 7;
 
   public ClusterSpec {
@@ -109,7 +111,8 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
   }
 
   public String format() {
-    Fields fields = new Fields().add("format", FORMAT).add("group", group.toString()).add("revisions", revisions)
+    Fields fields = new Fields().add("format", sealerRevision.isEmpty() ? FORMAT : FORMAT_WITH_SEALER_REVISION)
+        .add("group", group.toString()).add("revisions", revisions)
         .add("name", name)
         .add("trustDomain", trustDomain).add("hosts", hosts.stream().map(Host::toFields).toList())
         .add("backup", backup.toFields()).add("sealer", sealer.value()).add("admin", admin);
@@ -123,7 +126,7 @@ public record ClusterSpec(UUID group, List<String> revisions, String name, Strin
     Path file = directory.resolve(FILE);
     try {
       Map<String, RawJson> json = JsonFiles.read(file);
-      if (JsonFiles.number(json.get("format"), "format") != FORMAT)
+      if (JsonFiles.number(json.get("format"), "format") > FORMAT_WITH_SEALER_REVISION)
         throw CommandException.usage("'" + file + "' was written by a later release; upgrade this command.");
       UnaryOperator<String> text = field -> JsonFiles.string(json.get(field), field);
       return new ClusterSpec(UUID.fromString(text.apply("group")),

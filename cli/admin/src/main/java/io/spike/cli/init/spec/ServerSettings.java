@@ -18,6 +18,7 @@ import java.util.TreeMap;
 public final class ServerSettings {
 
   public static final String FILE = "settings.env";
+  public static final String SHARD_FILE = Server.KEEPER.dataDirectory() + "/shards.sealed";
   /** The checks of {@code spike init}, and its recovery kit, would be wrong if a host overrode these. */
   public static final List<String> GENERATED_ONLY = List.of("SPIKE_NEXUS_NODE", "SPIKE_NEXUS_CLUSTER",
       "SPIKE_NEXUS_MEMBERS",
@@ -59,7 +60,7 @@ public final class ServerSettings {
     return Map.of("SPIKE_KEEPER_NAME", "keeper-" + host.number(),
         "SPIKE_KEEPER_TLS_PORT", listener(host, Port.KEEPER),
         Server.KEEPER.healthVariable(), listener(host, Port.KEEPER_HEALTH),
-        "SPIKE_KEEPER_SEALED_FILE", Server.KEEPER.dataDirectory() + "/shards.sealed",
+        "SPIKE_KEEPER_SEALED_FILE", SHARD_FILE,
         Sealer.VARIABLE, spec.sealer().isKeyService() ? spec.sealer().value() : keyFile(Sealer.KEY),
         "SPIKE_KEEPER_PREVIOUS_SEALER",
         spec.sealer().isKeyService() || spec.sealerRevision().isEmpty() ? "" : keyFile(Sealer.PREVIOUS_KEY));

@@ -2,6 +2,7 @@ package io.spike.cli.init.spec;
 
 import io.spike.identity.Role;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Derives shell scripts that register a cluster's identities with SPIRE. A script passes its arguments to {@code spire-server}. */
 public final class SpireEntries {
@@ -26,13 +27,17 @@ public final class SpireEntries {
     return script + entry(spec, spec.hosts().getFirst(), ClientRole.SUPERUSER.path(spec.admin()), spec.admin(), "");
   }
 
-  public static String forFinish(ClusterSpec spec) {
+  /** @param needsSudo whether the command also runs as root, to read the backups */
+  public static String forFinish(ClusterSpec spec, boolean needsSudo) {
     StringBuilder script = start(
         "Lets the administrator handle the root key for one hour, as 'spike init finish' requires.");
-    for (String path : List.of(Role.BOOTSTRAP.path(), ClientRole.RECOVER.path(spec.admin()),
-        ClientRole.RESTORE.path(spec.admin()))) {
-      script.append(entry(spec, spec.hosts().getFirst(), path, spec.admin(), " -entryExpiry $(($(date +%s) + 3600))"));
-    }
+    String expiry = " -entryExpiry $(($(date +%s) + 3600))";
+    List<String> paths = List.of(Role.BOOTSTRAP.path(), ClientRole.RECOVER.path(spec.admin()),
+        ClientRole.RESTORE.path(spec.admin()));
+    paths.forEach(path -> script.append(entry(spec, spec.hosts().getFirst(), path, spec.admin(), expiry)));
+    if (needsSudo)
+      Stream.concat(paths.stream(), Stream.of(ClientRole.SUPERUSER.path(spec.admin())))
+          .forEach(path -> script.append(entry(spec, spec.hosts().getFirst(), path, "root", expiry)));
     return script.toString();
   }
 

@@ -20,7 +20,8 @@ class SealerKeyTest {
   void defaultSealerWritesNoKeyFileWithoutTpm(@TempDir Path directory) {
     ClusterSpec spec = new ClusterSpec(UUID.randomUUID(), List.of(), "a", "a", List.of(new Host(1, "a", "", 0)),
         new BackupLocation("/backups", ""), Sealer.AUTO, "", "kim", List.of());
-    assertThatThrownBy(() -> new SealerKey(directory, new ComposeMachine()).update(spec, directory.resolve("restart")))
+    assertThatThrownBy(() -> new SealerKey(directory, directory.resolve("shards"), new ComposeMachine()).update(spec,
+        directory.resolve("restart")))
         .isInstanceOf(CommandException.class).hasMessageContaining("--sealer key-file");
     assertThat(directory).isEmptyDirectory();
   }
