@@ -1,18 +1,25 @@
 import { render } from "preact";
 import { Heading } from "./components/layout";
+import { announceOutcome, Loading } from "./components/states";
 import { applyTheme } from "./components/theme";
 import { api } from "./lib/api";
 import { ApiError, currentToken, onInvalidToken } from "./lib/http";
 import { currentRoute } from "./lib/route";
 import { type Config, forget, forwardRenewal, resume } from "./lib/session";
 import { escapeInvisibleCharacters } from "./lib/text";
+import { guardNavigation } from "./lib/unsaved";
 import { SignInPage } from "./pages/sign-in";
 import { Shell } from "./shell";
 
+const LOGOUT_TIMEOUT_MILLIS = 10_000;
+
 escapeInvisibleCharacters();
 applyTheme();
+guardNavigation();
 // A new link to the same port changes only the fragment.
 addEventListener("hashchange", () => currentRoute().params.token && location.reload());
+// A page from the browser's history can be older than the tab's session.
+addEventListener("pageshow", (event) => event.persisted && location.reload());
 
 const root = document.body.appendChild(document.createElement("div"));
 const config: Config = await (await fetch("config.json")).json();
@@ -21,9 +28,18 @@ function showSignIn(error?: unknown): void {
   render(<SignInPage config={config} error={error} />, root);
 }
 
+function showWaiting(text: string): void {
+  render(
+    <main>
+      <Loading>{text}</Loading>
+    </main>,
+    root,
+  );
+}
+
 async function revoke(token: string): Promise<Error | undefined> {
   try {
-    await api.logout({}, { token });
+    await api.logout({}, { token, signal: AbortSignal.timeout(LOGOUT_TIMEOUT_MILLIS) });
   } catch (cause) {
     if (cause instanceof ApiError && cause.isInvalidToken) return undefined;
     return new Error(
@@ -35,9 +51,13 @@ async function revoke(token: string): Promise<Error | undefined> {
 
 async function signOut(): Promise<void> {
   const token = currentToken();
-  const error = config.login === "oidc" ? await revoke(token) : undefined;
   forget(config, token);
-  showSignIn(error);
+  showWaiting("Signing out…");
+  showSignIn(config.login === "oidc" ? await revoke(token) : undefined);
+}
+
+function onIgnoredLogin({ message }: Error): void {
+  announceOutcome({ title: "Your earlier session continues", warnings: [`the new login failed: ${message}`] });
 }
 
 // Until the caller is known there is no input to keep. Then SessionGuard takes over.
@@ -56,10 +76,10 @@ try {
       root,
     );
     close();
-  } else if (await resume(config)) {
-    render(<Shell config={config} onSignOut={signOut} />, root);
   } else {
-    showSignIn();
+    showWaiting("Signing in…");
+    if (await resume(config, onIgnoredLogin)) render(<Shell config={config} onSignOut={signOut} />, root);
+    else showSignIn();
   }
 } catch (error) {
   showSignIn(error);

@@ -1,8 +1,8 @@
 import type { ComponentType } from "preact";
-import { useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { focusHeading, Heading } from "./components/layout";
 import { SessionGuard } from "./components/session-guard";
-import { Failure, Loading } from "./components/states";
+import { Announcement, Failure, Loading } from "./components/states";
 import { Subject } from "./components/subject";
 import { ThemePicker } from "./components/theme";
 import { wrappable } from "./components/values";
@@ -12,6 +12,7 @@ import { useLoad } from "./lib/load";
 import { href, type Route, useRoute } from "./lib/route";
 import { type Config, SIGN_IN_PAGE } from "./lib/session";
 import { count } from "./lib/text";
+import { confirmLeaving } from "./lib/unsaved";
 import { AccessPage } from "./pages/access";
 import { AuditPage } from "./pages/audit";
 import { ClusterPage } from "./pages/cluster";
@@ -57,6 +58,8 @@ const SECTIONS: Section[] = [
   },
 ];
 
+const MAX_IDENTITY_WAIT_MILLIS = 3000;
+
 function startPage(section: Section): string {
   return Object.keys(section.pages)[0] ?? "";
 }
@@ -71,7 +74,13 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
   // A failed refresh must not forget whose session this is.
   const known = useRef<Caller>();
   known.current = identity.data ?? known.current;
-  if (!known.current && !identity.error) {
+  // In an outage, `spike ui` retries until its deadline, but can report the cluster's status at once.
+  const [isOverdue, setOverdue] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(setOverdue, MAX_IDENTITY_WAIT_MILLIS, config.login === "link");
+    return () => clearTimeout(timer);
+  }, [config]);
+  if (!known.current && !identity.error && !isOverdue) {
     return (
       <main>
         <Loading />
@@ -129,7 +138,7 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
               )}
               <ThemePicker />
               {config.login === "oidc" && (
-                <button type="button" onClick={onSignOut}>
+                <button type="button" onClick={() => confirmLeaving() && onSignOut()}>
                   Sign out
                 </button>
               )}
@@ -138,7 +147,9 @@ export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void
         </header>
         <main>
           <Failure error={identity.error} retry={identity.reload} />
+          {!known.current && !identity.error && <Loading>Waiting for the cluster to identify you…</Loading>}
           <Page key={page} route={{ page, params: isStart ? {} : params }} />
+          <Announcement />
         </main>
       </div>
       {known.current && <SessionGuard config={config} onSignOut={onSignOut} />}

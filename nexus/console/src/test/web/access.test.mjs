@@ -219,8 +219,11 @@ test("explanations and audit views accept the subjects of grants", async () => {
   await page.getByText("Denied", { exact: true }).waitFor();
   await page.getByText(`as reader of ${NEIGHBOR}`).waitFor();
   await inspect(page, "explain-grant");
-  await link(page, "Open its Access tab").click();
-  await page.getByRole("heading", { name: NEIGHBOR }).waitFor();
+  await link(page, "Give this access").click();
+  await button(page.getByRole("dialog"), "Give access").click();
+  await page.getByText("Access granted").waitFor();
+  await assertReadsOnly(dana, NEIGHBOR);
+  await call("acl/access?action=revoke", { subject: DANA, path: NEIGHBOR });
 
   await visit(page, "audit?actor=serviceaccount:pay:web");
   await awaitRow(page, new RegExp(`sa/web .*secret get ${DB} done`));

@@ -115,6 +115,14 @@ test("undelete restores only the latest deletion", async () => {
 
 test("metadata can be edited, and a folder shows the expiry", async () => {
   const page = await open("labeled", TYPED);
+  await button(page, "Edit settings").click();
+  await page.getByLabel("user", { exact: true }).check();
+  await page.getByLabel("Lifetime").fill("soon");
+  await button(page, "Save").click();
+  await page.getByText("must be 0 or a duration").waitFor();
+  assert.doesNotMatch(await call("secrets/metadata/read", { path: `${FOLDER}labeled` }), /"user"/);
+  await page.getByLabel("Lifetime").fill("30d");
+  await button(page, "Save").click();
   await button(page, "Edit metadata").click();
   await page.getByLabel("Labels").fill("app=shop\nno value");
   await button(page, "Save").click();
@@ -122,11 +130,6 @@ test("metadata can be edited, and a folder shows the expiry", async () => {
   await page.getByLabel("Labels").fill("app=shop\n");
   await page.getByLabel("Valid until (UTC)").fill("2020-01-02T03:04:05");
   await page.getByLabel("Renew this version by").fill("2019-05-06T07:08:09");
-  await page.getByLabel("user", { exact: true }).check();
-  await page.getByLabel("Lifetime").fill("soon");
-  await button(page, "Save").click();
-  await page.getByText("must be 0 or a duration").waitFor();
-  await page.getByLabel("Lifetime").fill("720h");
   await inspect(page, "secret-metadata");
   await button(page, "Save").click();
   await page.getByText("Saved the metadata").waitFor();
@@ -224,7 +227,7 @@ test("one key is copied, shown and changed without the others", async () => {
   await page.getByLabel("New value").fill("canary-2");
   await put(`${FOLDER}keys`, TYPED.replace("app", "concurrent"));
   await button(page, "Save").click();
-  await page.getByText("someone has just changed").waitFor();
+  await page.getByLabel("Overwrite any change to 'password'").check();
   await page.getByText("other keys of version 2").waitFor();
   await button(page, "Save").click();
   await page.getByText("Saved as version 3").waitFor();
@@ -288,8 +291,11 @@ test("one dialog compares folders and promotes chosen keys", async () => {
   for (const label of ["Add FLAG", "Replace POOL", "Add QUEUE"]) await page.getByLabel(label).check();
   assert.doesNotMatch(await page.content(), /canary|SAME/);
   await inspect(page, "compare-folders");
+  await page.getByText(`Missing or deleted: ${FOLDER}prod/jobs`).waitFor();
   await button(page, "Copy 3 keys").click();
-  await button(page, "Copy 0 keys").waitFor();
+  await page.getByText("Copied FLAG, POOL").waitFor();
+  await page.getByText("Working…").waitFor({ state: "detached" });
+  await settled(page);
   assert.equal(
     await stored("prod/web"),
     '{"DB":"canary-p","POOL":{"a":null},"SAME":"x","STRIPE_KEY":"k","FLAG":12345678901234567890}',
@@ -306,7 +312,7 @@ test("one dialog compares folders and promotes chosen keys", async () => {
   await put(`${FOLDER}staging/jobs`, '{"DEBUG":"swapped"}');
   await page.getByLabel("Replace DEBUG").check();
   await button(page, "Copy 1 key").click();
-  await page.getByText(`${FOLDER}staging/jobs since the comparison`).waitFor();
+  await page.getByText(`${FOLDER}staging/jobs has changed since the comparison`).waitFor();
   assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
   await button(page, "Close").click();
 });
@@ -366,6 +372,7 @@ test("a failed rotation is shown, and the rule keeps the secret from moving", as
   await put(path, '{"password":"rotated-2"}');
   await call("secrets/rotation?action=report", { path, event: "finish", id: rotation.id, version: 2 });
   await page.getByText("Rotated to version 2").waitFor();
+  await panel(page, "Values of version 2").waitFor();
 
   await button(page, "Move").click();
   await page.getByLabel("New path").fill(`${FOLDER}elsewhere`);
@@ -469,7 +476,7 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await button(bob, "Reveal").click();
   await bob.getByText("shared-1").waitFor();
   const offered = await bob.locator("main").getByRole("button").allTextContents();
-  assert.deepEqual(offered, ["View", "Hide", "Copy password"]);
+  assert.deepEqual(offered, ["View", "Compare and promote", "Hide", "Copy password"]);
   assert.deepEqual(
     requests.filter((path) => path.startsWith("/v1/audit/")),
     [],
@@ -492,8 +499,8 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   assert.equal(await page.getByRole("table").count(), 1);
   await button(page, "Rotate exposed secrets").click();
   await awaitRow(page, /shared skip .* needs a rule with a target/);
-  await button(page.getByRole("dialog"), "Rotate").click();
-  await page.getByText(`Not rotated: ${FOLDER}shared: the secret has no rotation rule`).waitFor();
+  assert.equal(await button(page.getByRole("dialog"), "Rotate").count(), 0);
+  await button(page, "Close").click();
   await page.setViewportSize({ width: 375, height: 700 });
   await inspect(page, "incident-phone");
   const state = await page.getByText("still current").boundingBox();
@@ -531,7 +538,7 @@ test("an editor undoes the deletion of a folder or a secret in one dialog", asyn
   await inspect(page, "undo-deletion");
   await button(dialog, "Undelete 2 secrets").click();
   await dialog.waitFor({ state: "detached" });
-  await page.getByText("Restored 2 secrets.").waitFor();
+  await page.getByText("Restored 2 secrets").waitFor();
   assert.equal(await stored("team/mail/smtp"), '{"v":"1"}');
   assert.equal(await stored("team/rewritten"), '{"v":"2"}');
   await assert.rejects(stored("team/retired"));

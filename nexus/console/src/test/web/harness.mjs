@@ -1,7 +1,6 @@
 // Drives the cluster that ConsoleIT has started, and Chromium.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
 import { createInterface } from "node:readline";
 import axe from "axe-core";
 import { chromium } from "playwright-core";
@@ -33,10 +32,13 @@ export async function put(path, data) {
   assert.equal(response.status, 200, await response.text());
 }
 
+/** On a busy machine, the command's first request can exceed the short timeout that the tests of an outage need. */
 export async function startProxy() {
-  const child = spawn(LAUNCHER, ["ui", "--no-browser", "--timeout", "4s"], { stdio: ["ignore", "pipe", "inherit"] });
-  const [link] = await once(createInterface(child.stdout), "line");
-  return { link: String(link), stop: () => child.kill() };
+  for (let attempt = 0; attempt < 3; attempt++) {
+    const child = spawn(LAUNCHER, ["ui", "--no-browser", "--timeout", "4s"], { stdio: ["ignore", "pipe", "inherit"] });
+    for await (const link of createInterface(child.stdout)) return { link, stop: () => child.kill() };
+  }
+  return assert.fail("'spike ui' ended without printing a link");
 }
 
 export function launchBrowser() {
@@ -76,7 +78,13 @@ export async function openTab(browser, url, colorScheme) {
   /** @type {string[]} */
   const requests = [];
   page.on("pageerror", (error) => problems.push(`error: ${error.message}`));
-  page.on("dialog", (dialog) => problems.push(`injected script: ${dialog.message()}`));
+  /** The confirmations that the console has requested, and whether to give the next ones. */
+  const leaving = { questions: /** @type {string[]} */ ([]), isConfirmed: true };
+  page.on("dialog", (dialog) => {
+    if (dialog.type() === "alert") problems.push(`injected script: ${dialog.message()}`);
+    else leaving.questions.push(dialog.message());
+    return leaving.isConfirmed ? dialog.accept() : dialog.dismiss();
+  });
   page.on("console", (message) => /Security Policy|Trusted/.test(message.text()) && problems.push(message.text()));
   page.on("request", (request) => {
     if (request.isNavigationRequest() || !page.url().startsWith(origin)) return;
@@ -84,7 +92,7 @@ export async function openTab(browser, url, colorScheme) {
     if (!request.url().startsWith(origin)) problems.push(`outside request: ${request.url()}`);
   });
   await page.goto(url);
-  return { page, problems, requests };
+  return { page, problems, requests, leaving };
 }
 
 /** @param {Page} page */

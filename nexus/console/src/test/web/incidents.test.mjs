@@ -169,7 +169,7 @@ test("an exposed secret and its copy have a banner, and only the subject is red"
   await button(page, "Rotate exposed secrets").click();
   await page.getByText("Resolve these first: login").waitFor();
   await page.getByText("This rotates 0 of 3 exposed secrets").waitFor();
-  await button(page, "Cancel").click();
+  await button(page, "Close").click();
   await confirm(page, "Block the login", "Block");
   await panel(page, "Access to end").getByText("1 of 1 resolved").waitFor();
   assert.equal(await panel(page, "Access to end").getByRole("row").count(), 0);

@@ -145,16 +145,12 @@ test("a reveal is audited, and an edit uses check-and-set", async () => {
   await button(page.getByRole("group", { name: "Entry 2" }), "Generate").click();
   await put(DB, `{"user":"app","password":"${CANARY}","port":5432}`);
   await button(page, "Save").click();
-  await page.getByText("The current version is 2").waitFor();
+  await page.getByText("and added 'port'").waitFor();
   await inspect(page, "secret-edit");
-
-  await page.reload();
-  await button(page, "Reveal").click();
-  await button(page, "Edit").click();
-  await button(page.getByRole("group", { name: "Entry 2" }), "Generate").click();
   await button(page, "Save").click();
   await page.getByText("Saved as version 3").waitFor();
   assert.notEqual(spike("secret", "get", DB, "password").trim(), CANARY);
+  assert.match(await call("secrets/json/read", { path: DB }), /"port":5432/);
   await panel(page, "Who read it")
     .getByRole("row", { name: /role\/superuser Read .*v1/ })
     .waitFor();
@@ -382,9 +378,15 @@ test("a sealed tenant and a sealed cluster are reported", async () => {
   await page.reload();
   await page.getByText("The cluster is sealed", { exact: true }).waitFor();
   await page.getByText(/^nexus-1.*: sealed by an operator/).waitFor();
-  await page.getByText("Open incidents could not be listed").waitFor();
+  await awaitTile(page, "Keepers with a shard", "Unknown");
   await inspect(page, "cluster-sealed");
   await link(page, "Secrets").click();
   await page.getByText(/^The cluster has \d+ problem/).waitFor();
+  assert.equal(await link(page, "New secret").count(), 0);
+
+  spike("operator", "unseal");
+  await link(page, "tenants/").waitFor();
+  await page.getByText("The cluster is sealed", { exact: true }).first().waitFor({ state: "detached" });
+  await link(page, "New secret").waitFor();
   assert.deepEqual(problems, []);
 });

@@ -49,10 +49,31 @@ export function Checkbox({ label, ...input }: JSX.InputHTMLAttributes & { label:
   );
 }
 
-export function Form(props: { class: string; onSubmit(values: Params): void; children: ComponentChildren }) {
+/** Keeps its form from being submitted until one of `options` is chosen. They map values to labels. */
+export function Choice(props: { legend: string; name: string; options: Record<string, string>; initial?: string }) {
+  return (
+    <fieldset>
+      <legend>{props.legend}</legend>
+      {Object.entries(props.options).map(([value, label]) => (
+        <label key={value} class="check">
+          <input type="radio" name={props.name} value={value} defaultChecked={value === props.initial} required />
+          {label}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+export function Form(props: {
+  class: string;
+  onSubmit(values: Params): void;
+  onInput?(): void;
+  children: ComponentChildren;
+}) {
   return (
     <form
       class={props.class}
+      onInput={props.onInput}
       onSubmit={(event) => {
         event.preventDefault();
         props.onSubmit(Object.fromEntries(fields(event.currentTarget).map((field) => [field.name, fieldValue(field)])));
@@ -66,7 +87,9 @@ export function Form(props: { class: string; onSubmit(values: Params): void; chi
 type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
 function fields(parent: Element): Field[] {
-  return [...parent.querySelectorAll<Field>("input[name], select[name], textarea[name]")];
+  return [
+    ...parent.querySelectorAll<Field>("input[name]:not([type=radio]:not(:checked)), select[name], textarea[name]"),
+  ];
 }
 
 function fieldValue(field: Field): string {

@@ -43,21 +43,28 @@ export function Panel({ title, actions, children }: Titled) {
   );
 }
 
-/** Without `onClose`, it cannot be dismissed and hides the page. */
-export function Dialog({ title, onClose, children }: Titled & { onClose?: () => void }) {
+/** The frame of ActionDialog. It is open for as long as it is rendered. Without `onEscape`, it hides the page. */
+export function Dialog({ title, onEscape, children }: Titled & { onEscape?: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
   useLayoutEffect(() => {
     const opener = document.activeElement;
     dialog.current?.showModal();
-    return () => queueMicrotask(() => opener instanceof HTMLElement && opener.focus());
+    return () => queueMicrotask(() => opener instanceof HTMLElement && opener.focus({ preventScroll: true }));
   }, []);
   return (
     <dialog
       ref={dialog}
       aria-labelledby={id}
-      class={onClose ? undefined : "covering"}
-      onClose={onClose ?? (() => dialog.current?.showModal())}
+      class={onEscape ? undefined : "covering"}
+      onCancel={(event) => {
+        // A file input fires this event too.
+        if (event.target !== dialog.current) return;
+        event.preventDefault();
+        onEscape?.();
+      }}
+      // Browsers close a dialog on a repeated Escape, whatever its handler does.
+      onClose={() => dialog.current?.showModal()}
     >
       <div class="stack">
         <h2 id={id}>{title}</h2>

@@ -5,6 +5,7 @@ import { onInvalidToken, setToken } from "../lib/http";
 import { useLoad } from "../lib/load";
 import { type Config, renew } from "../lib/session";
 import { sentence } from "../lib/text";
+import { discardInput } from "../lib/unsaved";
 import { Dialog } from "./layout";
 import { Failure } from "./states";
 
@@ -32,7 +33,10 @@ function Renewal({ config, message, onSignOut, onRenewed }: Props & { message: s
     const token = await renew(config, signal, setUrl);
     const { spiffeId, login = "" } = await api.whoami({ token });
     // Someone else must neither see this page nor send its pending changes.
-    if (spiffeId !== caller.spiffeId || login !== caller.login) return location.reload();
+    if (spiffeId !== caller.spiffeId || login !== caller.login) {
+      discardInput();
+      return location.reload();
+    }
     setToken(token);
     onRenewed();
   });

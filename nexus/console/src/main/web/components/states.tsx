@@ -1,7 +1,10 @@
 import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { Stopped } from "../lib/action";
+import { announce, useAnnouncement } from "../lib/announce";
 import type { Gap } from "../lib/api";
 import { useCaller } from "../lib/caller";
-import { ApiError } from "../lib/http";
+import { ApiError, isOutcomeUnknown } from "../lib/http";
 import type { Load } from "../lib/load";
 import { href } from "../lib/route";
 import { sentence } from "../lib/text";
@@ -25,7 +28,7 @@ const TITLES: Record<string, string> = {
   api_bad_request: "Invalid request",
   api_not_found: "Not found",
   entity_exists: "Not saved: it already exists or has changed",
-  state_not_ready: "The cluster is not available",
+  state_not_ready: "Temporarily unavailable",
   tenant_erased: "The tenant was erased",
   tenant_sealed: "The tenant is sealed",
   tenant_suspended: "The tenant is suspended",
@@ -39,8 +42,19 @@ const REMEDIES: Record<string, string> = {
 export function Failure({ error, retry }: { error: unknown; retry?: () => void }) {
   const { seesAudit } = useCaller();
   if (!error) return null;
+  if (isOutcomeUnknown(error)) {
+    return (
+      <Notice tone="bad" title="It is unknown whether the change was made">
+        {sentence((error as Error).message)} You can retry: the same input is not applied twice.
+      </Notice>
+    );
+  }
   if (!(error instanceof ApiError)) {
-    return <Notice tone="bad">{sentence(error instanceof Error ? error.message : String(error))}</Notice>;
+    return (
+      <Notice tone={error instanceof Stopped ? "warning" : "bad"}>
+        {sentence(error instanceof Error ? error.message : String(error))}
+      </Notice>
+    );
   }
   const title = error.reason === "sealed" ? "The cluster is sealed" : (TITLES[error.code] ?? "The request failed");
   return (
@@ -61,6 +75,43 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => void }
       )}
     </Notice>
   );
+}
+
+/** The failure of something that the user has started. Takes the focus, so that it is on the screen. */
+export function ActionFailure({ error }: { error: unknown }) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => void (error && box.current?.focus()), [error]);
+  return error ? (
+    <div ref={box} class="failure" tabIndex={-1}>
+      <Failure error={error} />
+    </div>
+  ) : null;
+}
+
+export interface Outcome {
+  title: string;
+  warnings?: string[];
+}
+
+export function announceOutcome({ title, warnings = [] }: Outcome): void {
+  announce(
+    <Notice tone={warnings.length > 0 ? "warning" : "good"} title={title}>
+      {warnings.length > 0 && warnings.map((warning) => <div key={warning}>{sentence(warning)}</div>)}
+    </Notice>,
+  );
+}
+
+/** Stays on the screen however far the page is scrolled. */
+export function Announcement() {
+  const notice = useAnnouncement();
+  return notice ? (
+    <section class="announcement" aria-label="Result">
+      <div class="stack">{notice}</div>
+      <button type="button" onClick={() => announce(undefined)}>
+        Dismiss
+      </button>
+    </section>
+  ) : null;
 }
 
 /** For a check that the user did not ask for, whose failure must not look like a clean result. */
@@ -105,4 +156,23 @@ export function Loading({ children = "Loading…" }: { children?: string }) {
 export function Loaded<T>({ load, children }: { load: Load<T>; children(data: T): ComponentChildren }) {
   if (load.error) return <Failure error={load.error} retry={load.reload} />;
   return load.data === undefined ? <Loading /> : children(load.data);
+}
+
+/** For content with forms, whose input must survive a failed reload. */
+export function LastLoaded<T>({ load, children }: { load: Load<T>; children(data: T): ComponentChildren }) {
+  return (
+    <>
+      <ReloadFailure load={load} />
+      {load.last !== undefined ? children(load.last) : !load.error && <Loading />}
+    </>
+  );
+}
+
+export function ReloadFailure({ load }: { load: Load<unknown> }) {
+  return load.error ? (
+    <>
+      <Failure error={load.error} retry={load.reload} />
+      {load.last !== undefined && <Notice tone="warning" title="What follows may be out of date" />}
+    </>
+  ) : null;
 }

@@ -1,5 +1,5 @@
 import type { components, paths } from "openapi";
-import { type Options, send } from "./http";
+import { type Options, send, sendWrite } from "./http";
 import { members } from "./json";
 
 /** Generated from openapi.yaml, so that the type checker notices a change of the API. */
@@ -11,6 +11,10 @@ type Target = keyof paths | `${keyof paths}?action=${string}`;
 function post<Q extends keyof Schema, R extends keyof Schema>(target: Target) {
   return async (request: Schema[Q], options?: Options): Promise<Schema[R]> =>
     JSON.parse(await send(target, JSON.stringify(request), options));
+}
+
+function write<Q extends keyof Schema, R extends keyof Schema>(target: Target) {
+  return async (request: Schema[Q]): Promise<Schema[R]> => JSON.parse(await sendWrite(target, JSON.stringify(request)));
 }
 
 function get<R extends keyof Schema>(target: Target) {
@@ -31,10 +35,10 @@ export const api = {
   whoami: get<"WhoAmIAnswer">("/v1/acl/whoami"),
   capabilities: post<"CapabilitiesRequest", "CapabilitiesResponse">("/v1/acl/capabilities"),
   issuers: post<"IssuerRequest", "IssuersAnswer">("/v1/acl/issuers?action=list"),
-  block: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=block"),
-  blockId: post<"BlockIdRequest", "BlockIdResponse">("/v1/acl/blocked-ids?action=block"),
-  unblock: post<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=unblock"),
-  revokeToken: post<"RevokeTokenRequest", "RevokeTokenResponse">("/v1/acl/tokens?action=revoke-accessor"),
+  block: write<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=block"),
+  blockId: write<"BlockIdRequest", "BlockIdResponse">("/v1/acl/blocked-ids?action=block"),
+  unblock: write<"BlockLoginRequest", "BlockLoginResponse">("/v1/acl/issuers?action=unblock"),
+  revokeToken: write<"RevokeTokenRequest", "RevokeTokenResponse">("/v1/acl/tokens?action=revoke-accessor"),
   cluster: get<"ClusterAnswer">("/v1/cluster"),
   members: get<"MembersAnswer">("/v1/cluster/members"),
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),
@@ -42,31 +46,31 @@ export const api = {
   search: post<"SearchSecretsRequest", "SearchSecretsResponse">("/v1/secrets/search"),
   details: post<"GetSecretRequest", "SecretDetails">("/v1/secrets/details"),
   metadata: post<"ReadMetadataRequest", "ReadMetadataResponse">("/v1/secrets/metadata/read"),
-  writeMetadata: post<"WriteMetadataRequest", "WriteMetadataResponse">("/v1/secrets/metadata/write"),
-  writeValues: post<"WriteSecretRequest", "WriteSecretAnswer">("/v1/secrets/write"),
-  deleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/delete"),
-  undeleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
+  writeMetadata: write<"WriteMetadataRequest", "WriteMetadataResponse">("/v1/secrets/metadata/write"),
+  writeValues: write<"WriteSecretRequest", "WriteSecretAnswer">("/v1/secrets/write"),
+  deleteVersions: write<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/delete"),
+  undeleteVersions: write<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
   undoPlan: post<"UndoPlanRequest", "UndoPlanResponse">("/v1/secrets/undo-plan"),
-  setRotation: post<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
+  setRotation: write<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
   copies: post<"ReadMetadataRequest", "RotationCopiesResponse">("/v1/secrets/rotation?action=copies"),
   impact: post<"ReadMetadataRequest", "RevocationImpactResponse">("/v1/secrets/rotation?action=impact"),
-  rotate: post<"RotateSecretRequest", "RotationResponse">("/v1/secrets/rotation?action=rotate"),
+  rotate: write<"RotateSecretRequest", "RotationResponse">("/v1/secrets/rotation?action=rotate"),
   holders: post<"ReadMetadataRequest", "RotationHoldersResponse">("/v1/secrets/rotation?action=holders"),
   rotations: post<"ListRotationsRequest", "ListRotationsResponse">("/v1/secrets/rotation?action=list"),
   tenantPolicies: post<"TenantPoliciesRequest", "ListPoliciesAnswer">("/v1/acl/policy?action=list-tenant"),
   policies: post<"ListPoliciesRequest", "ListPoliciesAnswer">("/v1/acl/policy?action=list"),
   policy: post<"PolicyIdRequest", "PolicyDetails">("/v1/acl/policy?action=get"),
-  putPolicy: post<"PutPolicyRequest", "EmptyRequest">("/v1/acl/policy"),
-  deletePolicy: post<"PolicyIdRequest", "EmptyRequest">("/v1/acl/policy?action=delete"),
+  putPolicy: write<"PutPolicyRequest", "EmptyRequest">("/v1/acl/policy"),
+  deletePolicy: write<"PolicyIdRequest", "EmptyRequest">("/v1/acl/policy?action=delete"),
   policyHistory: post<"PolicyHistoryRequest", "PolicyHistoryAnswer">("/v1/acl/history"),
   lint: post<"LintRequest", "LintAnswer">("/v1/acl/lint"),
   simulate: post<"SimulateRequest", "SimulateAnswer">("/v1/acl/simulate"),
   explain: post<"ExplainRequest", "ExplainAnswer">("/v1/acl/explain"),
-  grantAccess: post<"GrantAccessRequest", "GrantAccessResponse">("/v1/acl/access"),
-  grantLimitedAccess: post<"GrantAccessRequest", "GrantAccessResponse">("/v1/acl/limited-access"),
-  startAccess: post<"StartAccessRequest", "StartAccessResponse">("/v1/acl/limited-access?action=start"),
+  grantAccess: write<"GrantAccessRequest", "GrantAccessResponse">("/v1/acl/access"),
+  grantLimitedAccess: write<"GrantAccessRequest", "GrantAccessResponse">("/v1/acl/limited-access"),
+  startAccess: write<"StartAccessRequest", "StartAccessResponse">("/v1/acl/limited-access?action=start"),
   ownOnDemandGrants: post<"AccessPathRequest", "OnDemandGrantsResponse">("/v1/acl/limited-access?action=own"),
-  revokeAccess: post<"RevokeAccessRequest", "RevokeAccessResponse">("/v1/acl/access?action=revoke"),
+  revokeAccess: write<"RevokeAccessRequest", "RevokeAccessResponse">("/v1/acl/access?action=revoke"),
   listAccess: post<"ListAccessRequest", "ListAccessResponse">("/v1/acl/access?action=list"),
   resolveSubject: post<"ResolveSubjectRequest", "ResolveSubjectResponse">("/v1/acl/access?action=resolve"),
   query: post<"AuditQuery", "AuditPage">("/v1/audit/query"),
@@ -74,12 +78,12 @@ export const api = {
   whoCan: post<"WhoCanRequest", "WhoCanAnswer">("/v1/audit/who-can"),
   why: post<"WhyRequest", "WhyAnswer">("/v1/audit/why"),
   nonSecretKeys: post<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys?action=get"),
-  updateNonSecretKeys: post<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys"),
+  updateNonSecretKeys: write<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys"),
   incidents: post<"ListIncidentsRequest", "ListIncidentsResponse">("/v1/audit/incidents?action=list"),
   incident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=get"),
-  openIncident: post<"OpenIncidentRequest", "OpenIncidentResponse">("/v1/audit/incidents"),
-  resolveItems: post<"ResolveIncidentRequest", "EmptyRequest">("/v1/audit/incidents?action=resolve"),
-  closeIncident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=close"),
+  openIncident: write<"OpenIncidentRequest", "OpenIncidentResponse">("/v1/audit/incidents"),
+  resolveItems: write<"ResolveIncidentRequest", "EmptyRequest">("/v1/audit/incidents?action=resolve"),
+  closeIncident: write<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=close"),
   incidentReport: post<"IncidentRequest", "IncidentReportResponse">("/v1/audit/incidents?action=report"),
   tenants: post<"EmptyRequest", "TenantAnswer">("/v1/tenants?action=list"),
   tenant: post<"TenantRequest", "TenantAnswer">("/v1/tenants?action=get"),
@@ -91,10 +95,14 @@ export const api = {
     return send("/v1/audit/span", JSON.stringify({ first: sequence, last: sequence, support: true }));
   },
 
-  /** The values as JSON text; "null" for a version without values. */
-  async read(path: string, version: number, options?: Options): Promise<string> {
+  /** The values as JSON text; "null" for a version without values. Version 0 is the current one. */
+  async readVersion(path: string, version: number, options?: Options): Promise<{ version: number; data: string }> {
     const response = await send("/v1/secrets/json/read", JSON.stringify({ path, version }), options);
-    return new Map(members(response)).get("data") ?? "null";
+    return { version: JSON.parse(response).version, data: new Map(members(response)).get("data") ?? "null" };
+  },
+
+  async read(path: string, version: number, options?: Options): Promise<string> {
+    return (await api.readVersion(path, version, options)).data;
   },
 
   /** The current values as JSON text, even outside the validity period, which needs the write permission. */
@@ -106,15 +114,15 @@ export const api = {
 
   /** Writes the attributes, and atomically a version if there is `data`. */
   async writeTyped(request: Schema["WriteTypedRequest"], data?: string): Promise<Schema["WriteTypedResponse"]> {
-    return JSON.parse(await send("/v1/secrets/typed/write", withData(request, data)));
+    return JSON.parse(await sendWrite("/v1/secrets/typed/write", withData(request, data)));
   },
 
   async mergePatch(path: string, data: string, cas: number): Promise<Schema["WriteSecretAnswer"]> {
-    return JSON.parse(await send("/v1/secrets/json/write", withData({ path, cas, patch: true }, data)));
+    return JSON.parse(await sendWrite("/v1/secrets/json/write", withData({ path, cas, patch: true }, data)));
   },
 
   async write(path: string, data: string, cas: number): Promise<Schema["WriteSecretAnswer"]> {
     if (data === "null") return api.writeValues({ path, cas });
-    return JSON.parse(await send("/v1/secrets/json/write", withData({ path, cas }, data)));
+    return JSON.parse(await sendWrite("/v1/secrets/json/write", withData({ path, cas }, data)));
   },
 };

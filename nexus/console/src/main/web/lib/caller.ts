@@ -1,9 +1,8 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { api, type Schema } from "./api";
-import { ApiError } from "./http";
 
-type Operation =
+export type Operation =
   | `secret ${"get" | "put" | "delete" | "undelete" | "metadata" | "terms"}`
   | `policy ${"list" | "get" | "put" | "delete" | "explain" | "lint"}`
   | `issuer ${"list" | "put"}`
@@ -18,17 +17,15 @@ export interface Capabilities {
   isAdministrator: boolean;
 }
 
-const EVERYTHING: Capabilities = { may: () => true, isAdministrator: true };
-
-/** For one secret, or in general without a path. If the node cannot say, the requests themselves report the cause. */
+/** For one secret, or in general without a path. */
 export async function loadCapabilities(path: string, signal?: AbortSignal): Promise<Capabilities> {
-  try {
-    const { operations, administrator } = await api.capabilities({ path }, { signal });
-    return { may: (operation) => operations.includes(operation), isAdministrator: administrator };
-  } catch (error) {
-    if (error instanceof ApiError) return EVERYTHING;
-    throw error;
-  }
+  const { operations, administrator } = await api.capabilities({ path }, { signal });
+  return { may: (operation) => operations.includes(operation), isAdministrator: administrator };
+}
+
+/** For a secret that does not exist yet, in the folder or with the prefix. */
+export function loadFolderCapabilities(prefix: string, signal: AbortSignal): Promise<Capabilities> {
+  return loadCapabilities(`${prefix}${/^tenants\/[^/]*$/.test(prefix) ? "new/" : ""}new`, signal);
 }
 
 export interface Caller extends Capabilities {
@@ -45,12 +42,14 @@ export interface Caller extends Capabilities {
   folder: string;
 }
 
+/** Is offered only the status of the cluster, which explains why the caller is unknown. */
 export const UNKNOWN_CALLER: Caller = {
-  ...EVERYTHING,
+  may: (operation) => operation === "cluster read",
+  isAdministrator: false,
   spiffeId: "",
   login: "",
   groups: [],
-  seesAudit: true,
+  seesAudit: false,
   hasRole: true,
   isAuditor: false,
   isSuperuser: false,

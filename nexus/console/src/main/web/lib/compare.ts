@@ -69,6 +69,7 @@ export async function compare(
   target: string,
   readsValues: boolean,
   signal: AbortSignal,
+  onProgress: (done: number, total: number) => void,
 ): Promise<Comparison> {
   const isFolder = source.endsWith("/");
   const destination = destinationOf(source, target);
@@ -80,7 +81,8 @@ export async function compare(
     .filter((side) => isFolder && !side.isComplete)
     .map((side) => `${side.path} may have secrets that you may not list`);
   const rows: KeyRow[][] = [];
-  for (const name of names) {
+  for (const [index, name] of names.entries()) {
+    if (readsValues) onProgress(index, names.length);
     const pair = { name, destination: destination + name, from: left.secrets.get(name), to: right.secrets.get(name) };
     const unknown = [left, right].find((side) => !side.isComplete && !side.secrets.has(name));
     const hidden = pair.from && pair.to && [pair.from, pair.to].find((secret) => secret.keysHidden);

@@ -39,5 +39,5 @@ export async function copyKeys({ from, to, destination }: Pair, keys: string[]):
 }
 
 function changedError(path: string): Error {
-  return new Error(`someone has changed ${path} since the comparison; check it, then try again`);
+  return new Error(`${path} has changed since the comparison; check it, then try again`);
 }

@@ -4,9 +4,15 @@ export interface Options {
   asOf?: string;
   /** Replaces the session's token; empty for none. If it is invalid, the request fails and the session goes on. */
   token?: string;
+  requestId?: string;
 }
 
+const WRITE_TIMEOUT_MILLIS = 60_000;
+
 export class ApiError extends Error {
+  /** Whether it is the failure of a write that may have been applied. */
+  isOutcomeUnknown = false;
+
   constructor(
     message: string,
     /** 0 if there was no response. */
@@ -24,6 +30,16 @@ export class ApiError extends Error {
   get isInvalidToken(): boolean {
     return this.errorCause === "invalid-token";
   }
+
+  /** Whether the same request can succeed once the server or the cluster is back. */
+  get isOutage(): boolean {
+    const reasons = ["", "sealed", "uninitialized", "no-leader", "lagging"];
+    return this.status === 0 || (this.status > 500 && reasons.includes(this.reason));
+  }
+}
+
+export function isOutcomeUnknown(error: unknown): boolean {
+  return error instanceof ApiError ? error.isOutcomeUnknown : error instanceof Error && isOutcomeUnknown(error.cause);
 }
 
 let sessionToken = "";
@@ -62,10 +78,37 @@ export async function send(target: string, body: string | undefined, options: Op
   }
 }
 
-async function sendOnce(target: string, body: string | undefined, { signal, asOf, token }: Options): Promise<string> {
+let unconfirmed: { request: string; requestId: string } | undefined;
+
+/** Makes the next write a new one, even if it equals the last. */
+export function forgetUnconfirmedWrite(): void {
+  unconfirmed = undefined;
+}
+
+/** A write that repeats the previous, unconfirmed one gets its ID, so that Nexus applies it only once. */
+export async function sendWrite(target: string, body: string): Promise<string> {
+  const request = target + body;
+  const requestId = unconfirmed?.request === request ? unconfirmed.requestId : crypto.randomUUID();
+  unconfirmed = undefined;
+  try {
+    return await send(target, body, { requestId });
+  } catch (error) {
+    if (error instanceof ApiError && (error.status === 0 || error.status >= 500)) {
+      unconfirmed = { request, requestId };
+      error.isOutcomeUnknown = ["", "timeout", "no-leader"].includes(error.reason) && !error.code.startsWith("tenant_");
+    }
+    throw error;
+  }
+}
+
+async function sendOnce(target: string, body: string | undefined, options: Options): Promise<string> {
+  const { asOf, token, requestId } = options;
+  // A dialog cannot be closed while it waits for a write.
+  const signal = requestId ? AbortSignal.timeout(WRITE_TIMEOUT_MILLIS) : options.signal;
   const headers = new Headers({ "Content-Type": "application/json" });
   if (token) headers.set("Authorization", `Bearer ${token}`);
   if (asOf) headers.set("X-Spike-As-Of", asOf);
+  if (requestId) headers.set("X-Spike-Request-Id", requestId);
   let response: Response;
   let text: string;
   try {

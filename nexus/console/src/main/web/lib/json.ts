@@ -30,6 +30,16 @@ export function isString(json: string): boolean {
   return json.startsWith('"');
 }
 
+/** The name of a JSON text's type; undefined if it is not JSON. */
+export function typeOf(text: string): string | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return value === null ? "null" : Array.isArray(value) ? "array" : typeof value;
+  } catch {
+    return undefined;
+  }
+}
+
 /** A string without its quotes, or any other value as JSON. */
 export function toText(json: string): string {
   return isString(json) ? JSON.parse(json) : json;

@@ -1,9 +1,14 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { ApiError } from "./http";
 import { REFRESH } from "./route";
+
+const RETRY_MILLIS = 5000;
 
 export interface Load<T> {
   /** While loading, a partial or an earlier result for the same input. */
   data?: T;
+  /** The last complete result for the same input, even if loading it again has failed. */
+  last?: T;
   error?: unknown;
   loading: boolean;
   reload(): void;
@@ -11,8 +16,8 @@ export interface Load<T> {
 
 export type Loader<T> = (signal: AbortSignal, publish: (partial: T) => void) => Promise<T>;
 
-/** Runs `loader` whenever `input` changes as JSON, and aborts the previous run. */
-export function useLoad<T>(input: unknown, loader: Loader<T>): Load<T> {
+/** Runs `loader` whenever `input` changes as JSON, and aborts the previous run. Repeats it during an outage. */
+export function useLoad<T>(input: unknown, loader: Loader<T>, refreshMillis?: number): Load<T> {
   const key = JSON.stringify(input) ?? "";
   const latest = useRef(loader);
   latest.current = loader;
@@ -37,26 +42,15 @@ export function useLoad<T>(input: unknown, loader: Loader<T>): Load<T> {
     return () => removeEventListener(REFRESH, reload);
   }, [reload]);
   const current = state?.key === key ? state : undefined;
-  return { data: current?.data, error: current?.error, loading: !current?.done || current.attempt !== attempt, reload };
-}
-
-export interface Action {
-  error?: unknown;
-  busy: boolean;
-  /** Does nothing while an earlier run is in progress. */
-  run(work: () => Promise<void>): void;
-}
-
-/** The state of something that the user starts. */
-export function useAction(): Action {
-  const [state, setState] = useState<{ error?: unknown; busy: boolean }>({ busy: false });
-  const run = (work: () => Promise<void>) => {
-    if (state.busy) return;
-    setState({ busy: true });
-    work().then(
-      () => setState({ busy: false }),
-      (error) => setState({ busy: false, error }),
-    );
-  };
-  return { ...state, run };
+  const { data, error } = current ?? {};
+  const loading = !current?.done || current.attempt !== attempt;
+  const last = useRef<typeof state>();
+  if (current?.done && !error) last.current = current;
+  const delay = error instanceof ApiError && error.isOutage ? RETRY_MILLIS : refreshMillis;
+  useEffect(() => {
+    if (loading || !delay) return;
+    const timer = setInterval(() => document.hidden || reload(), delay);
+    return () => clearInterval(timer);
+  }, [loading, delay, reload]);
+  return { data, last: last.current?.key === key ? last.current.data : undefined, error, loading, reload };
 }

@@ -43,7 +43,7 @@ export async function hasOnlyOlderVersions(path: string, { currentVersion, newes
 }
 
 function changedError(path: string): Error {
-  return new Error(`someone has just changed ${path}; check it, then try again`);
+  return new Error(`${path} has just changed; check it, then try again`);
 }
 
 /** Also outside the validity period. */
@@ -60,7 +60,7 @@ async function step<T>(outcome: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    throw new Error(`${outcome}: ${(error as Error).message}`);
+    throw new Error(`${outcome}: ${(error as Error).message}`, { cause: error });
   }
 }
 

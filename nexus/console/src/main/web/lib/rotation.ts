@@ -1,20 +1,28 @@
+import { Stopped } from "./action";
 import { api, type Schema } from "./api";
 
 const POLL_MILLIS = 500;
 const MAX_WAIT_MILLIS = 120_000;
 
-/** Requests a rotation, and resolves to the status after it. Rejects if it fails or takes too long. */
-export async function rotate(path: string, revoke: boolean, ignoreWindow = false): Promise<Schema["Rotation"]> {
+/** Requests a rotation, and resolves to the status after it. Rejects if it fails or takes too long. `signal` ends only the wait. */
+export async function rotate(
+  path: string,
+  revoke: boolean,
+  signal: AbortSignal,
+  ignoreWindow = false,
+): Promise<Schema["Rotation"]> {
   const request = (await api.rotate({ path, revoke, ignoreWindow })).rotation;
   const deadline = Date.now() + MAX_WAIT_MILLIS;
-  while (Date.now() < deadline) {
+  while (Date.now() < deadline && !signal.aborted) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
-    const { rotation } = await api.metadata({ path });
+    const { rotation } = await api.metadata({ path }).catch((error: Error) => {
+      throw new Stopped(`the rotation was requested, but its result is unknown: ${error.message}`);
+    });
     if (!request || !rotation) throw new Error("its rotation rule was removed");
     if (rotation.completed >= request.requested) return rotation;
     if (rotation.failures > request.failures) throw new Error(`${rotation.error}; the controller will retry`);
   }
-  throw new Error("no result yet; the request stays open, so check that the rotation controller is running");
+  throw new Stopped("no result yet; the request stays open, and a running rotation controller will carry it out");
 }
 
 /** What a finished rotation has left undone. */

@@ -25,11 +25,16 @@ export function href(page: string, params: Params = {}): string {
   return `#/${page}${query.size > 0 ? `?${query}` : ""}`;
 }
 
+/** Loads everything on the page again. */
+export function refresh(): void {
+  dispatchEvent(new Event(REFRESH));
+}
+
 /** Navigating to the current route loads its data again. */
 export function navigate(page: string, params: Params = {}): void {
   const target = href(page, params);
   if (location.hash !== target) location.hash = target;
-  else dispatchEvent(new Event(REFRESH));
+  else refresh();
 }
 
 export function useRoute(): Route {

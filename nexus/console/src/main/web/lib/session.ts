@@ -43,9 +43,13 @@ function storage(config: Config): Storage {
   return config.login === "link" ? localStorage : sessionStorage;
 }
 
-/** Finishes a login that the URL belongs to. Returns the token that requests then use; empty if there is none. */
-export async function resume(config: Config): Promise<string> {
-  const fresh = await (config.login === "link" ? redeemLink() : redeemRedirect());
+/**
+ * Finishes a login that the URL belongs to. Returns the token that requests then use; empty if there is none.
+ * A failed login does not end the session that the tab has, and is reported to `onIgnored`.
+ */
+export async function resume(config: Config, onIgnored: (error: Error) => void): Promise<string> {
+  const keepSession = (error: Error) => (sessionStorage.getItem(TOKEN) ? onIgnored(error) : Promise.reject(error));
+  const fresh = await (config.login === "link" ? redeemLink() : redeemRedirect().catch(keepSession));
   if (fresh) storage(config).setItem(TOKEN, fresh);
   const token = storage(config).getItem(TOKEN) ?? "";
   setToken(token);

@@ -40,7 +40,8 @@ export function bytes(value: number): string {
   return `${Number((value / 1024 ** power).toFixed(1))} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
 }
 
-/** Turns one of the API's clauses into a sentence. */
+/** Turns one of the API's clauses into a sentence. An identifier at the start keeps its case. */
 export function sentence(clause: string): string {
-  return `${clause.charAt(0).toUpperCase()}${clause.slice(1)}${/[.?]$/.test(clause) ? "" : "."}`;
+  const start = /^[a-z]+(\d*[A-Z]|\S*[@/:_]\S)/.test(clause) ? clause.charAt(0) : clause.charAt(0).toUpperCase();
+  return `${start}${clause.slice(1)}${/[.?]$/.test(clause) ? "" : "."}`;
 }

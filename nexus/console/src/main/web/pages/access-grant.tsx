@@ -5,17 +5,18 @@ import { Facts } from "../components/layout";
 import { Notes, Notice } from "../components/states";
 import { Subject } from "../components/subject";
 import { TimeLimit } from "../components/time-limit";
+import { announce } from "../lib/announce";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { fromReadable } from "../lib/ids";
 import { useLoad } from "../lib/load";
-import type { Params } from "../lib/route";
+import { type Params, refresh } from "../lib/route";
 import { suggestSubjects } from "../lib/subjects";
 import { showSpaces } from "../lib/text";
 import { fromInput, iso, toSeconds } from "../lib/time";
 
 type Level = Schema["GrantAccessRequest"]["level"];
-export type GrantResult = Schema["GrantAccessResponse"] & { level: Level };
+type GrantResult = Schema["GrantAccessResponse"] & { level: Level };
 
 /** The levels of AccessLevel.java that apply to secrets. */
 const LEVELS: [Level, string][] = [
@@ -26,21 +27,32 @@ const LEVELS: [Level, string][] = [
   ["rotator", "Also carry out rotations; for the rotation controller"],
 ];
 
-export function GrantDialog(props: { path: string; onGranted(result: GrantResult): void; onClose(): void }) {
-  const { path } = props;
+export function GrantDialog(props: { path: string; suggested?: Params; onClose(): void }) {
+  const { path, suggested } = props;
   const caller = useCaller();
   const id = useId();
   const suggestions = useLoad(path, (signal) => suggestSubjects(caller, path, signal));
-  const [level, setLevel] = useState<Level>("reader");
+  const [level, setLevel] = useState(LEVELS.find(([name]) => name === suggested?.level)?.[0] ?? "reader");
+  // A rotator also gets the tenant's folder of pending values, which is outside the scope of a folder's pilot.
+  const levels = LEVELS.filter(([name]) => name !== "rotator" || !caller.folder || caller.isAdministrator);
   const grant = async (values: Params) => {
     const limit = toLimit(values);
     const request = { subject: fromReadable(values.subject?.trim() ?? ""), path, level, ...limit };
-    props.onGranted({ ...(await (limit.timeLimit ? api.grantLimitedAccess : api.grantAccess)(request)), level });
+    const result = await (limit.timeLimit ? api.grantLimitedAccess : api.grantAccess)(request);
+    announce(<GrantNotice {...result} level={level} />);
+    refresh();
   };
   return (
     <ActionDialog title={`Give access to ${showSpaces(path)}`} submit="Give access" run={grant} onClose={props.onClose}>
       {path.endsWith("/") && <p>This covers everything in the folder and its subfolders, now and later.</p>}
-      <Input label="Who" name="subject" list={`${id}-known`} aria-describedby={`${id}-examples`} required />
+      <Input
+        label="Who"
+        name="subject"
+        defaultValue={suggested?.subject}
+        list={`${id}-known`}
+        aria-describedby={`${id}-examples`}
+        required
+      />
       <datalist id={`${id}-known`}>
         {suggestions.data?.map((subject) => (
           <option key={subject} value={subject} />
@@ -64,7 +76,7 @@ export function GrantDialog(props: { path: string; onGranted(result: GrantResult
       </div>
       <fieldset class="levels">
         <legend>Level</legend>
-        {LEVELS.map(([name, description]) => (
+        {levels.map(([name, description]) => (
           <label key={name}>
             <input type="radio" name="level" checked={name === level} onChange={() => setLevel(name)} />
             <strong>{name}</strong> <span>{description}</span>
@@ -122,7 +134,7 @@ function Example({ text, hint }: { text: string; hint: string }) {
   );
 }
 
-export function GrantNotice({ subject, level, changed, previousLevel, reach, notes, policy }: GrantResult) {
+function GrantNotice({ subject, level, changed, previousLevel, reach, notes, policy }: GrantResult) {
   return (
     <>
       <Notice tone="good" title={changed ? "Access granted" : "This grant already exists"}>

@@ -1,12 +1,12 @@
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { type AccessEntry, AccessGaps, ENTRY_COLUMNS } from "../components/access-entries";
-import { Dialog } from "../components/layout";
-import { CheckFailure, Failure, Loading, Notice } from "../components/states";
+import { ActionDialog } from "../components/action-dialog";
+import { CheckFailure, Loading, Notice } from "../components/states";
 import { Subject } from "../components/subject";
 import { Table } from "../components/tables";
 import { SecretLink, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
-import { useAction, useLoad } from "../lib/load";
+import { useLoad } from "../lib/load";
 
 const REMAINING = {
   yes: { tone: "bad", title: "Access remains" },
@@ -23,18 +23,22 @@ export function RevokeDialog(props: {
   onClose(isRemoved: boolean): void;
 }) {
   const { subject, path, level } = props.grant;
-  const action = useAction();
-  const closeButton = useRef<HTMLButtonElement>(null);
   const [result, setResult] = useState<Schema["RevokeAccessResponse"]>();
   const revoke = async () => {
     setResult(await api.revokeAccess({ subject, path }));
-    closeButton.current?.focus();
     props.onChanged();
   };
   const close = () => props.onClose(Boolean(result));
   const verb = !result ? "This removes" : result.removed.length > 0 ? "Removed" : "Could not find";
   return (
-    <Dialog title="Remove access" onClose={close}>
+    <ActionDialog
+      title="Remove access"
+      submit={!result && "Remove access"}
+      danger
+      staysOpen
+      run={revoke}
+      onClose={close}
+    >
       <p>
         {verb} the {level} grant of <Subject subject={subject} /> on <code>{wrappable(path)}</code>.
       </p>
@@ -44,18 +48,7 @@ export function RevokeDialog(props: {
         </Notice>
       )}
       {result && <RemainingAccess subject={subject} path={path} />}
-      <Failure error={action.error} />
-      <div class="row">
-        <button type="button" ref={closeButton} onClick={close}>
-          {result ? "Close" : "Cancel"}
-        </button>
-        {!result && (
-          <button type="button" class="danger" aria-disabled={action.busy} onClick={() => action.run(revoke)}>
-            Remove access
-          </button>
-        )}
-      </div>
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -103,14 +103,17 @@ function Why({ reference }: { reference: string }) {
 }
 
 function NarrowestGrant({ subject, path, level }: Schema["GrantAccessRequest"]) {
+  const { may } = useCaller();
   return (
     <>
       <Subject subject={subject} /> as {level} of <code>{wrappable(path)}</code>.{" "}
-      {isTransitKey(path) ? (
-        "Use 'spike access grant'."
-      ) : (
-        <a href={href("path-access", path.endsWith("/") ? { prefix: path } : { path })}>Open its Access tab</a>
-      )}
+      {isTransitKey(path)
+        ? "Use 'spike access grant'."
+        : may("policy put") && (
+            <a href={href("path-access", { [path.endsWith("/") ? "prefix" : "path"]: path, subject, level })}>
+              Give this access
+            </a>
+          )}
     </>
   );
 }

@@ -1,13 +1,14 @@
 import { useMemo, useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
 import { Checkbox, Filters, Input, Select } from "../components/forms";
-import { Badge, Dialog, Facts, Heading, Panel } from "../components/layout";
+import { Badge, Facts, Heading, Panel } from "../components/layout";
 import { Failure, Loaded } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { Identity, SecretLink, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { download } from "../lib/download";
-import { useAction, useLoad } from "../lib/load";
+import { useLoad } from "../lib/load";
 import { href, navigate, type Params, type Route } from "../lib/route";
 import { resolveSubject, SUBJECT_HINT } from "../lib/subjects";
 import { number } from "../lib/text";
@@ -125,13 +126,18 @@ function Records({ query }: { query: Schema["AuditQuery"] }) {
 }
 
 function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): void }) {
-  const action = useAction();
   const file = `proof-${record.position}.json`;
   const downloadProof = async () => download(file, await api.prove(Number(record.position.split(".")[1])));
   const code = (text?: string) => text && <code>{text}</code>;
   const asOf = record.position;
   return (
-    <Dialog title={`Record at position ${record.position}`} onClose={onClose}>
+    <ActionDialog
+      title={`Record at position ${record.position}`}
+      submit="Download proof"
+      readOnly
+      run={downloadProof}
+      onClose={onClose}
+    >
       <Facts
         facts={{
           "Time (UTC)": <Time value={record.time} />,
@@ -164,15 +170,6 @@ function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): vo
         <code>log.key</code> is the output of <code>spike audit key</code>. It can include other requests to the same
         tenant from the same moment.
       </p>
-      <Failure error={action.error} />
-      <div class="row">
-        <button type="button" class="primary" aria-disabled={action.busy} onClick={() => action.run(downloadProof)}>
-          Download proof
-        </button>
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
-      </div>
-    </Dialog>
+    </ActionDialog>
   );
 }

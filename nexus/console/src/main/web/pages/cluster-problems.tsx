@@ -4,6 +4,8 @@ import { useLoad } from "../lib/load";
 import { href } from "../lib/route";
 import { count } from "../lib/text";
 
+const SUMMARY_REFRESH_MILLIS = 15_000;
+
 type Problem = Schema["ClusterProblem"];
 
 export function Problems({ problems }: { problems: Problem[] }) {
@@ -29,7 +31,7 @@ export function Problems({ problems }: { problems: Problem[] }) {
 
 /** For an operator's start page; empty if no problem needs attention. */
 export function ProblemSummary() {
-  const load = useLoad("cluster", (signal) => api.cluster({ signal }));
+  const load = useLoad("cluster", (signal) => api.cluster({ signal }), SUMMARY_REFRESH_MILLIS);
   if (!load.data) return <CheckFailure title="The cluster could not be checked for problems" load={load} />;
   const open = load.data.problems?.filter((problem) => !problem.accepted);
   if (!open) return null;

@@ -1,6 +1,5 @@
-import { useEffect } from "preact/hooks";
-import { Badge, Facts, Heading, Panel, Tile } from "../components/layout";
-import { Loaded } from "../components/states";
+import { Badge, Facts, Heading, Panel, Tile, type Tone } from "../components/layout";
+import { Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
@@ -13,32 +12,43 @@ const REFRESH_MILLIS = 5000;
 
 export function ClusterPage() {
   const { seesAudit } = useCaller();
-  const load = useLoad("cluster", async (signal) => {
-    // A node that has not joined knows no members. Its problems explain that, and its zones show as unknown.
-    const membersOrNone = api.members({ signal }).catch(() => ({ members: [] }));
-    const [cluster, { members }] = await Promise.all([api.cluster({ signal }), membersOrNone]);
-    return { cluster, members };
-  });
-  const { loading, reload } = load;
-  useEffect(() => {
-    if (loading) return;
-    const timer = setInterval(() => document.hidden || reload(), REFRESH_MILLIS);
-    return () => clearInterval(timer);
-  }, [loading, reload]);
+  const load = useLoad(
+    "cluster",
+    async (signal) => {
+      // A node that has not joined knows no members. Its problems explain that, and its zones show as unknown.
+      const membersOrNone = api.members({ signal }).catch(() => ({ members: [] }));
+      const [cluster, { members }] = await Promise.all([api.cluster({ signal }), membersOrNone]);
+      return { cluster, members };
+    },
+    REFRESH_MILLIS,
+  );
   return (
     <>
       <Heading title="Cluster" />
-      {seesAudit && <OpenIncidents />}
       <Loaded load={load}>{(status) => <Status {...status} />}</Loaded>
+      {seesAudit && <OpenIncidents />}
     </>
   );
+}
+
+/** A process that has not reported its state may be fine, so it counts neither way. */
+function Share({ label, states, good }: { label: string; states: string[]; good: string }) {
+  const unknown = states.filter((state) => state === "unknown" || state === "unreachable").length;
+  const found = states.filter((state) => state === good).length;
+  return (
+    <Tile label={label} bad={found + unknown < states.length}>
+      {unknown > 0 && found === 0 ? "Unknown" : `${unknown > 0 ? "≥ " : ""}${found} of ${states.length}`}
+    </Tile>
+  );
+}
+
+function toneOf(state: string, good: string): Tone {
+  return state === good ? "good" : state === "unknown" ? "warning" : "bad";
 }
 
 function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; members: Schema["MemberDetails"][] }) {
   const { nodes, keepers, rootKey } = cluster;
   const zone = (name: string) => members.find((member) => member.name === name)?.zone ?? "";
-  const unsealed = nodes.filter((node) => node.seal === "unsealed").length;
-  const holding = keepers.filter((keeper) => keeper.state === "holds-shard").length;
   const joining = members.filter((member) => member.state !== "voter");
   return (
     <>
@@ -46,15 +56,15 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
         <Tile label="Leader" bad={!cluster.leader}>
           {cluster.leader ?? "None"}
         </Tile>
-        <Tile label="Unsealed nodes" bad={unsealed < nodes.length}>
-          {unsealed} of {nodes.length}
-        </Tile>
-        <Tile label="Keepers with a shard" bad={holding < keepers.length}>
-          {holding} of {keepers.length}
-        </Tile>
+        <Share label="Unsealed nodes" states={nodes.map((node) => node.seal)} good="unsealed" />
+        <Share label="Keepers with a shard" states={keepers.map((keeper) => keeper.state)} good="holds-shard" />
         <Tile label="Log position">{cluster.position ?? "None"}</Tile>
       </dl>
-      <Problems problems={cluster.problems ?? []} />
+      {cluster.problems ? (
+        <Problems problems={cluster.problems} />
+      ) : (
+        <Notice tone="warning" title="This node does not report problems" />
+      )}
       <Panel title="Nodes">
         <Table
           rows={nodes.toSorted((a, b) => zone(a.name).localeCompare(zone(b.name)) || a.name.localeCompare(b.name))}
@@ -65,7 +75,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
             Role: ({ role }) => (
               <Badge tone={role === "leader" ? "info" : role === "follower" ? undefined : "bad"}>{role}</Badge>
             ),
-            Seal: ({ seal }) => <Badge tone={seal === "unsealed" ? "good" : "bad"}>{seal}</Badge>,
+            Seal: ({ seal }) => <Badge tone={toneOf(seal, "unsealed")}>{seal}</Badge>,
             Lag: ({ lag }) => (lag < 0 ? "Unknown" : count(lag, "entry", "entries")),
             "Clock offset": ({ clockOffset }) => (clockOffset == null ? "Unknown" : `${number(clockOffset)} ms`),
             Version: (node) => node.version,
@@ -85,7 +95,7 @@ function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; member
             empty="No Keepers are configured."
             columns={{
               Keeper: (keeper) => keeper.name,
-              State: ({ state }) => <Badge tone={state === "holds-shard" ? "good" : "bad"}>{state}</Badge>,
+              State: ({ state }) => <Badge tone={toneOf(state, "holds-shard")}>{state}</Badge>,
               Address: (keeper) => <code>{keeper.address}</code>,
             }}
           />

@@ -1,17 +1,21 @@
 // The dialog that compares two folders or two secrets, and copies chosen keys.
+
 import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
 import { LineNumbers } from "../components/changed-lines";
-import { Checkbox, Form, Input } from "../components/forms";
-import { Badge, Dialog } from "../components/layout";
+import { Checkbox, Input } from "../components/forms";
+import { Badge } from "../components/layout";
 import { ConfirmManagedKeys } from "../components/managed-keys";
-import { Failure, Loaded, Notice } from "../components/states";
+import { CheckFailure, LastLoaded, Loading, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { wrappable } from "../components/values";
-import { type Comparison, compare, type KeyRow } from "../lib/compare";
+import type { Work } from "../lib/action";
+import { loadCapabilities } from "../lib/caller";
+import { type Comparison, compare, type KeyRow, type Pair } from "../lib/compare";
 import { copyKeys } from "../lib/copy-keys";
-import { useAction, useLoad } from "../lib/load";
+import { useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
-import { count, showSpaces } from "../lib/text";
+import { count, number, showSpaces } from "../lib/text";
 import type { SecretDialogProps } from "./secret-context";
 
 const MAX_GAPS = 10;
@@ -33,52 +37,79 @@ export function CompareSecret({ details, onClose }: SecretDialogProps) {
   return <CompareDialog source={details.path} onClose={onClose} />;
 }
 
+/** A choice outlasts a new comparison, unless a version has changed. */
+function choiceOf({ pair: { destination, from, to }, key }: KeyRow): string {
+  return JSON.stringify([destination, key, from?.version, to?.version]);
+}
+
 function CompareDialog({ source, onClose }: { source: string; onClose(): void }) {
-  const [request, setRequest] = useState<{ fields: Params; attempt: number }>();
-  const label = source.endsWith("/") ? "Destination folder" : "Destination secret";
+  const [target, setTarget] = useState(source.replace(/[^/]+\/$/, ""));
+  const [readsValues, setReadsValues] = useState(false);
+  const [request, setRequest] = useState<{ target: string; readsValues: boolean; attempt: number }>();
+  const [progress, setProgress] = useState("");
+  const [checked, setChecked] = useState<string[]>([]);
+  const [copied, setCopied] = useState<string[]>([]);
+  const load = useLoad(request, async (signal) => {
+    setProgress("");
+    const report = (done: number, total: number) => setProgress(` ${number(done)} of ${number(total)}`);
+    return request && compare(source, request.target, request.readsValues, signal, report);
+  });
+  const rows = load.last?.rows ?? [];
+  const chosen = rows.filter((row) => checked.includes(choiceOf(row)));
+  const start = () => target && setRequest({ target, readsValues, attempt: (request?.attempt ?? 0) + 1 });
+  const copyPair = async (pair: Pair) => {
+    const keys = chosen.filter((row) => row.pair === pair).flatMap((row) => row.key ?? []);
+    const { warning } = await copyKeys(pair, keys).catch((cause: Error) => {
+      throw new Error(`copying stopped at ${pair.destination}: ${cause.message}`, { cause });
+    });
+    const line = `Copied ${keys.join(", ")} of version ${pair.from?.version} to ${pair.destination}.`;
+    setCopied((lines) => [...lines, warning ? `${line} Warning: ${warning}.` : line]);
+  };
+  const copy = (_: Params, work: Work) =>
+    work.each([...new Set(chosen.map((row) => row.pair))], copyPair).finally(load.reload);
   return (
-    <Dialog title={`Compare and promote ${showSpaces(source)}`} onClose={onClose}>
-      <Form
-        class="filters comparison"
-        onSubmit={(fields) => setRequest({ fields, attempt: (request?.attempt ?? 0) + 1 })}
-      >
+    <ActionDialog
+      title={`Compare and promote ${showSpaces(source)}`}
+      submit={chosen.length > 0 && `Copy ${count(chosen.length, "key")}`}
+      disabled={load.loading}
+      staysOpen
+      isEdited={chosen.length > 0}
+      run={copy}
+      onClose={onClose}
+    >
+      <div class="filters comparison">
         <Input
-          label={label}
-          name="target"
-          onInput={() => setRequest(undefined)}
+          label={source.endsWith("/") ? "Destination folder" : "Destination secret"}
+          value={target}
+          onInput={(event) => {
+            setTarget(event.currentTarget.value);
+            setRequest(undefined);
+          }}
+          onKeyDown={(event) => {
+            if (event.key !== "Enter") return;
+            event.preventDefault();
+            start();
+          }}
           class="mono"
-          required
           wide
-          defaultValue={source.replace(/[^/]+\/$/, "")}
         />
-        <Checkbox label="Also compare values" name="values" />
-        <button type="submit">Compare</button>
-      </Form>
+        <Checkbox label="Also compare values" checked={readsValues} onChange={() => setReadsValues(!readsValues)} />
+        <button type="button" aria-disabled={!target} onClick={start}>
+          Compare
+        </button>
+      </div>
       <p class="muted">
         Only the versions in the table are copied. No value is shown. If you compare values or copy keys, the audit log
         records a read of both secrets, and incidents count you as knowing them.
       </p>
-      {request && <Result key={request.attempt} source={source} fields={request.fields} />}
-      <div class="row">
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
-      </div>
-    </Dialog>
-  );
-}
-
-function Result({ source, fields: { target = "", values } }: { source: string; fields: Params }) {
-  const [copied, setCopied] = useState<string[]>([]);
-  const [copies, setCopies] = useState(0);
-  const load = useLoad(copies, (signal) => compare(source, target, Boolean(values), signal));
-  const action = useAction();
-  const copy = (rows: KeyRow[]) =>
-    action.run(() =>
-      copyRows(rows, (line) => setCopied((lines) => [...lines, line])).finally(() => setCopies(copies + 1)),
-    );
-  return (
-    <>
+      {request && load.loading && <Loading>{`Comparing${progress}…`}</Loading>}
+      {request && (load.last || load.error) && (
+        <LastLoaded load={load}>
+          {(found) =>
+            found && <Differences {...found} chosen={chosen} onChoose={(rows) => setChecked(rows.map(choiceOf))} />
+          }
+        </LastLoaded>
+      )}
       {copied.length > 0 && (
         <Notice tone="info">
           {copied.map((line) => (
@@ -86,51 +117,55 @@ function Result({ source, fields: { target = "", values } }: { source: string; f
           ))}
         </Notice>
       )}
-      <Failure error={action.error} />
-      <Loaded load={load}>{(comparison) => <Differences {...comparison} busy={action.busy} onCopy={copy} />}</Loaded>
-    </>
+    </ActionDialog>
   );
 }
 
-/** Writes one version for each secret, and stops at the first failure. */
-async function copyRows(rows: KeyRow[], report: (line: string) => void): Promise<void> {
-  for (const pair of new Set(rows.map((row) => row.pair))) {
-    const keys = rows.filter((row) => row.pair === pair).flatMap((row) => row.key ?? []);
-    try {
-      const { warning } = await copyKeys(pair, keys);
-      const copied = `Copied ${keys.join(", ")} of version ${pair.from?.version} to ${pair.destination}.`;
-      report(warning ? `${copied} Warning: ${warning}.` : copied);
-    } catch (error) {
-      throw new Error(`copying stopped at ${pair.destination}: ${(error as Error).message}`);
-    }
-  }
+interface Selection {
+  chosen: KeyRow[];
+  onChoose(rows: KeyRow[]): void;
 }
 
-function Differences(props: Comparison & { busy: boolean; onCopy(rows: KeyRow[]): void }) {
-  const { source, destination, rows, gaps } = props;
-  const [checked, setChecked] = useState<KeyRow[]>([]);
-  const chosen = checked.filter((row) => rows.includes(row));
+/** Only the rows on the screen check their destination, once for each secret. */
+const writable = new WeakMap<Pair, Promise<boolean>>();
+
+function CopyChoice({ row, chosen, onChoose }: Selection & { row: KeyRow }) {
+  const { pair } = row;
+  const load = useLoad(pair.destination, async () => {
+    const check = writable.get(pair) ?? loadCapabilities(pair.destination).then(({ may }) => may("secret put"));
+    writable.set(pair, check);
+    check.catch(() => writable.delete(pair));
+    return check;
+  });
+  if (load.error) return <CheckFailure title="Not checked" load={load} />;
+  if (!load.data)
+    return (
+      <span class="muted" aria-busy={load.loading}>
+        {load.loading ? "Checking…" : "Read-only"}
+      </span>
+    );
+  const label = row.state === "only in source" ? "Add" : "Replace";
+  return (
+    <Checkbox
+      label={label}
+      aria-label={`${label} ${row.key} in ${pair.destination}`}
+      checked={chosen.includes(row)}
+      onChange={() => onChoose(chosen.includes(row) ? chosen.filter((each) => each !== row) : [...chosen, row])}
+    />
+  );
+}
+
+function Differences(props: Comparison & Selection) {
+  const { source, destination, rows, gaps, chosen } = props;
   const shown = [
     ...rows.filter(({ state }) => state !== "same" && state !== "not compared"),
     ...rows.filter(({ state }) => state === "not compared"),
   ];
   const replaced = chosen.filter(({ state }) => state !== "only in source").length;
   const managed = chosen.flatMap(({ pair, key }) => pair.to?.managedKeys?.filter((each) => each === key) ?? []);
-  const choice = (row: KeyRow) => {
-    const label = row.state === "only in source" ? "Add" : "Replace";
-    return (
-      canCopy(row) && (
-        <Checkbox
-          label={label}
-          aria-label={`${label} ${row.key} in ${row.pair.destination}`}
-          checked={chosen.includes(row)}
-          onChange={() => setChecked(chosen.includes(row) ? chosen.filter((each) => each !== row) : [...chosen, row])}
-        />
-      )
-    );
-  };
+  const created = [...new Set(chosen.flatMap(({ pair }) => (pair.to ? [] : pair.destination)))];
   return (
-    <Form class="stack comparison" onSubmit={() => chosen.length > 0 && props.onCopy(chosen)}>
+    <div class="stack comparison">
       {gaps.length > 0 && (
         <Notice tone="warning" title="The comparison is incomplete">
           {gaps.slice(0, MAX_GAPS).map((gap) => (
@@ -152,21 +187,21 @@ function Differences(props: Comparison & { busy: boolean; onCopy(rows: KeyRow[])
               source {from?.version || "none"}, destination {to?.version || "none"}
             </span>
           ),
-          Copy: choice,
+          Copy: (row) => canCopy(row) && <CopyChoice {...props} row={row} />,
         }}
       />
       <ConfirmManagedKeys keys={managed} />
-      {shown.some(canCopy) && (
-        <div class="row">
-          <button type="submit" class="primary" aria-disabled={props.busy || chosen.length === 0}>
-            Copy {count(chosen.length, "key")}
-          </button>
-          <span class="muted" role="status">
-            {replaced > 0 && `This replaces ${count(replaced, "value")}. `}The destination keeps its other keys.
-          </span>
-        </div>
+      {created.length > 0 && (
+        <Notice tone="warning" title={`This creates ${count(created.length, "secret")} with only the chosen keys`}>
+          Missing or deleted: {created.map(showSpaces).join(", ")}
+        </Notice>
       )}
-    </Form>
+      {chosen.some(({ pair }) => pair.to) && (
+        <p class="muted" role="status">
+          {replaced > 0 && `This replaces ${count(replaced, "value")}. `}An existing destination keeps its other keys.
+        </p>
+      )}
+    </div>
   );
 }
 

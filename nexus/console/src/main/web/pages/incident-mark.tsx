@@ -1,45 +1,33 @@
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
-import { Dialog } from "../components/layout";
-import { Notice } from "../components/states";
+import { announceOutcome } from "../components/states";
 import { Table } from "../components/tables";
+import type { Work } from "../lib/action";
 import type { Item, Scan } from "../lib/incidents";
 import { describeScope, planMarks, setMarks } from "../lib/marks";
+import type { Params } from "../lib/route";
 import { count } from "../lib/text";
 
 export function MarkDialog(props: { scan: Scan; items: Item[]; reload(): void; onClose(): void }) {
-  const { marks, refused } = planMarks(props.items, props.scan.credentials ?? []);
-  const [done, setDone] = useState(0);
-  const mark = async () => {
-    for (const each of marks.slice(done)) {
-      await setMarks(each);
-      setDone((before) => before + 1);
-    }
+  const [{ marks, refused }] = useState(() => planMarks(props.items, props.scan.credentials ?? []));
+  const mark = async (_: Params, work: Work) => {
+    await work.each(marks, setMarks).finally(props.reload);
+    announceOutcome({ title: `Marked ${count(props.items.length, "row")} as not secret` });
   };
   if (refused.size > 0) {
     return (
-      <Dialog title={`${count(refused.size, "row")} cannot be marked`} onClose={props.onClose}>
+      <ActionDialog title={`${count(refused.size, "row")} cannot be marked`} onClose={props.onClose}>
         {[...refused].map(([row, reason]) => (
           <p key={row.id}>
             <code>{row.name}</code> {reason}.
           </p>
         ))}
         <p>Select only the other rows. If such a value is harmless, accept its risk instead.</p>
-        <div class="row">
-          <button type="button" onClick={props.onClose}>
-            Close
-          </button>
-        </div>
-      </Dialog>
+      </ActionDialog>
     );
   }
   return (
-    <ActionDialog
-      title="Mark these names as not secret?"
-      submit="Mark"
-      run={() => mark().finally(props.reload)}
-      onClose={props.onClose}
-    >
+    <ActionDialog title="Mark these names as not secret?" submit="Mark" run={mark} onClose={props.onClose}>
       <Table
         rows={marks}
         empty=""
@@ -50,7 +38,6 @@ export function MarkDialog(props: { scan: Scan; items: Item[]; reload(): void; o
         run <code>spike audit non-secret-keys TENANT --remove NAME</code> or{" "}
         <code>spike secret metadata put PATH --secret-key NAME</code>.
       </p>
-      {done > 0 && done < marks.length && <Notice tone="info">Marked {count(done, "scope")} so far.</Notice>}
     </ActionDialog>
   );
 }

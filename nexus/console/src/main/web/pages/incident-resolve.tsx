@@ -1,9 +1,9 @@
-import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Checkbox, Input } from "../components/forms";
 import { ItemName, ItemState } from "../components/incidents";
-import { Notice } from "../components/states";
+import { announceOutcome, Notice } from "../components/states";
 import { Table } from "../components/tables";
+import type { Work } from "../lib/action";
 import { api } from "../lib/api";
 import { detailOf } from "../lib/checklist";
 import type { Item, Scan } from "../lib/incidents";
@@ -14,28 +14,26 @@ const MAX_ITEMS_PER_REQUEST = 1000;
 
 export function ResolveDialog(props: { scan: Scan; items: Item[]; reload(): void; onClose(): void }) {
   const { scan, items } = props;
-  const [done, setDone] = useState(0);
   const exposed = items.filter((item) => item.needsForce).length;
-  const resolve = async ({ reason = "", accept, keepId }: Params) => {
+  const resolve = async ({ reason = "", accept, keepId }: Params, work: Work) => {
     const isForced = (item: Item) => Boolean(item.kind === "svid" ? keepId : item.needsForce && accept);
-    let resolved = 0;
+    const batches: { items: string[]; force: boolean }[] = [];
     // Separate requests, so that an item that has become exposed meanwhile is refused, not accepted with the others.
     for (const force of [false, true]) {
       const ids = items.filter((item) => isForced(item) === force).map((item) => item.id);
-      while (ids.length > 0) {
-        const batch = ids.splice(0, MAX_ITEMS_PER_REQUEST);
-        await api.resolveItems({ id: scan.incident.id, items: batch, reason, seen: scan.scanned ?? "", force });
-        resolved += batch.length;
-        setDone(resolved);
-      }
+      while (ids.length > 0) batches.push({ items: ids.splice(0, MAX_ITEMS_PER_REQUEST), force });
     }
+    await work.each(batches, (batch) =>
+      api.resolveItems({ id: scan.incident.id, reason, seen: scan.scanned ?? "", ...batch }),
+    );
+    announceOutcome({ title: `Recorded your decision on ${count(items.length, "item")}` });
   };
   return (
     <ActionDialog
       title={`Resolve ${count(items.length, "item")}?`}
       submit={exposed > 0 ? "Accept the risk" : "Resolve"}
       danger={exposed > 0}
-      run={(values) => resolve(values).finally(props.reload)}
+      run={(values, work) => resolve(values, work).finally(props.reload)}
       onClose={props.onClose}
     >
       <Table
@@ -67,7 +65,6 @@ export function ResolveDialog(props: { scan: Scan; items: Item[]; reload(): void
           <Checkbox label="I accept that the subject can still use what is exposed" name="accept" required />
         </>
       )}
-      {done > 0 && done < items.length && <Notice tone="info">Resolved {count(done, "item")} so far.</Notice>}
     </ActionDialog>
   );
 }

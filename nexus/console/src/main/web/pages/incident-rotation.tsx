@@ -1,54 +1,85 @@
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
-import { Failure, Loading, Notice } from "../components/states";
+import { announceOutcome, Failure, Loading, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { SecretLink } from "../components/values";
+import { forEachConcurrently, Stopped, type Work } from "../lib/action";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
+import { isOutcomeUnknown } from "../lib/http";
 import { useLoad } from "../lib/load";
 import { leftUndone, needsAttention, rotate } from "../lib/rotation";
 import { describeStep, type ExposedSecret, type PlannedRotation, planRotation, takeOver } from "../lib/rotation-plan";
+import type { Params } from "../lib/route";
 import { count } from "../lib/text";
 import { RotationState } from "./rotation-status";
 
 const CONCURRENCY = 4;
 
-async function forEachConcurrently<T>(items: T[], action: (item: T) => Promise<unknown>): Promise<void> {
-  const queue = [...items];
-  const work = async () => {
-    for (let item = queue.shift(); item; item = queue.shift()) await action(item);
-  };
-  await Promise.all(Array.from({ length: CONCURRENCY }, work));
-}
-
-function PlanDialog(props: {
-  uses: ExposedSecret[];
-  warning?: string;
-  run(plan: PlannedRotation[]): Promise<void>;
-  onClose(): void;
-}) {
+function PlanDialog(props: { uses: ExposedSecret[]; warning?: string; reload(): void; onClose(): void }) {
   const { data: plan } = useLoad("plan", async (signal) => {
     const planned: PlannedRotation[] = [];
-    await forEachConcurrently([...new Set(props.uses.map((use) => use.path))], async (path) => {
-      const uses = props.uses.filter((use) => use.path === path);
-      planned.push(await planRotation(path, uses, signal));
-    });
+    await forEachConcurrently(
+      [...new Set(props.uses.map((use) => use.path))],
+      async (path) => {
+        const uses = props.uses.filter((use) => use.path === path);
+        planned.push(await planRotation(path, uses, signal));
+      },
+      CONCURRENCY,
+      signal,
+    );
     return planned
       .map((step) => ({ ...step, detail: describeStep(step, planned) }))
       .sort((a, b) => Number(b.rotates) - Number(a.rotates) || a.path.localeCompare(b.path));
   });
-  const run = async () => {
-    if (!plan) throw new Error("nothing was rotated; review the plan first");
-    await props.run(plan);
+  const steps = plan?.filter((each) => each.rotates) ?? [];
+  const run = async (_: Params, work: Work) => {
+    const problems: string[] = [];
+    let rotated = 0;
+    const carryOut = async (step: PlannedRotation) => {
+      const { path } = step;
+      await takeOver(step).catch((error: Error) =>
+        problems.push(`Derived keys not taken over: ${path}: ${error.message}`),
+      );
+      try {
+        const done = await rotate(path, true, work.signal);
+        rotated++;
+        problems.push(...leftUndone(done, true).map((warning) => `${path}: ${warning}`));
+      } catch (error) {
+        const isOpen = error instanceof Stopped || isOutcomeUnknown(error);
+        problems.push(`${isOpen ? "Outcome unknown" : "Not rotated"}: ${path}: ${(error as Error).message}`);
+      }
+    };
+    const stopped = await work.each(steps, carryOut, CONCURRENCY).then(
+      () => [],
+      (error: Error) => [error.message],
+    );
+    const skipped = (plan?.length ?? 0) - steps.length;
+    announceOutcome({
+      title: `Rotated ${rotated} of ${count(steps.length, "secret")}`,
+      warnings: [
+        ...stopped,
+        ...problems.sort(),
+        ...(skipped > 0 ? [`skipped as planned: ${count(skipped, "exposed secret")}`] : []),
+      ],
+    });
+    props.reload();
   };
   return (
-    <ActionDialog title="Rotate exposed secrets?" submit="Rotate" danger run={run} onClose={props.onClose}>
+    <ActionDialog
+      title="Rotate exposed secrets?"
+      submit={steps.length > 0 && "Rotate"}
+      stop="Stop"
+      danger
+      run={run}
+      onClose={props.onClose}
+    >
       {props.warning && <Notice tone="warning">{props.warning}</Notice>}
       {plan ? (
         <>
           <p>
-            This rotates {plan.filter((each) => each.rotates).length} of {count(plan.length, "exposed secret")}.
+            This rotates {steps.length} of {count(plan.length, "exposed secret")}.
           </p>
           <Table
             rows={plan}
@@ -79,36 +110,8 @@ export function RotateExposed({
 }) {
   const { isAdministrator } = useCaller();
   const [isOpen, setOpen] = useState(false);
-  const [result, setResult] = useState<{ rotated: number; problems: string[] }>();
-  const run = async (plan: PlannedRotation[]) => {
-    const problems: string[] = [];
-    let rotated = 0;
-    await forEachConcurrently(plan, async (step) => {
-      const { path, rotates, detail } = step;
-      try {
-        if (!rotates) throw new Error(detail);
-        await takeOver(step).catch((error: Error) =>
-          problems.push(`Derived keys not taken over: ${path}: ${error.message}`),
-        );
-        const done = await rotate(path, true);
-        rotated++;
-        problems.push(...leftUndone(done, true).map((warning) => `${path}: ${warning}`));
-      } catch (error) {
-        problems.push(`Not rotated: ${path}: ${(error as Error).message}`);
-      }
-    });
-    setResult({ rotated, problems: problems.sort() });
-    reload();
-  };
   return (
     <>
-      {result && (
-        <Notice tone={result.problems.length ? "warning" : "good"} title={`Rotated ${count(result.rotated, "secret")}`}>
-          {result.problems.map((problem) => (
-            <div key={problem}>{problem}</div>
-          ))}
-        </Notice>
-      )}
       {isAdministrator && exposed.length > 0 && (
         <div class="row">
           <button type="button" onClick={() => setOpen(true)}>
@@ -116,7 +119,7 @@ export function RotateExposed({
           </button>
         </div>
       )}
-      {isOpen && <PlanDialog uses={exposed} warning={warning} run={run} onClose={() => setOpen(false)} />}
+      {isOpen && <PlanDialog uses={exposed} warning={warning} reload={reload} onClose={() => setOpen(false)} />}
     </>
   );
 }

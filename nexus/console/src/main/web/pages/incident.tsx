@@ -3,22 +3,24 @@ import { ActionDialog } from "../components/action-dialog";
 import { Input } from "../components/forms";
 import { IncidentEvent, IncidentState } from "../components/incidents";
 import { Facts, Heading, Panel, Tile } from "../components/layout";
-import { Failure, Loading, Notes, Notice } from "../components/states";
+import { ActionFailure, announceOutcome, Loading, Notes, Notice, ReloadFailure } from "../components/states";
 import { Time, wrappable } from "../components/values";
+import { useAction } from "../lib/action";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { countRows, rowsOf } from "../lib/checklist";
 import { download } from "../lib/download";
 import { toReadable } from "../lib/ids";
 import { awaitScan, isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
-import { useAction, useLoad } from "../lib/load";
+import { useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
 import { count, number } from "../lib/text";
 import { IncidentTasks } from "./incident-items";
 
 export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolean }) {
   const { isAdministrator } = useCaller();
-  const { data: scan, error, loading, reload } = useLoad(id, (signal) => scanIncident(id, signal));
+  const load = useLoad(id, (signal) => scanIncident(id, signal));
+  const { last: scan, loading, reload } = load;
   const [isClosing, setClosing] = useState(false);
   const [report, setReport] = useState<{ file: string; closed?: boolean }>();
   const reporting = useAction();
@@ -32,6 +34,7 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
   };
   const close = async ({ reason }: Params) => {
     await awaitScan(api.closeIncident, { id, reason }).finally(reload);
+    announceOutcome({ title: `Closed incident ${id}` });
   };
   const actions = scan && (
     <>
@@ -39,7 +42,7 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
         {loading ? "Scanning…" : "Scan again"}
       </button>
       <button type="button" aria-disabled={reporting.busy} onClick={() => reporting.run(downloadReport)}>
-        Download report
+        {reporting.busy ? "Preparing the report…" : "Download report"}
       </button>
       {isAdministrator && !scan.incident.closed && !scan.items.some(isUnresolved) && (
         <button type="button" class="primary" onClick={() => setClosing(true)}>
@@ -52,8 +55,8 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
     <>
       <Heading title={`Incident ${id}`} actions={actions} />
       {wasOpen && <Notice tone="info">This subject already had an incident, so no other was opened.</Notice>}
-      <Failure error={error} retry={reload} />
-      <Failure error={reporting.error} />
+      <ReloadFailure load={load} />
+      <ActionFailure error={reporting.error} />
       {report && (
         <Notice tone={report.closed ? "good" : "warning"} title={`Downloaded ${report.file}`}>
           {!report.closed && "It shows the incident as still open. "}

@@ -1,11 +1,14 @@
+import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Filters, Input } from "../components/forms";
 import { Facts, Heading, Panel } from "../components/layout";
 import { GRANT_COLUMNS } from "../components/policy-columns";
-import { Empty, Loaded, Notice } from "../components/states";
+import { Empty, LastLoaded, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { RowButton, wrappable } from "../components/values";
+import type { Work } from "../lib/action";
+import { announce } from "../lib/announce";
 import { api, type Schema } from "../lib/api";
 import { type Caller, useCaller } from "../lib/caller";
 import { type Load, useLoad } from "../lib/load";
@@ -47,7 +50,7 @@ export function IssuersPage({ route }: { route: Route }) {
           <Input label="Tenant" name="tenant" placeholder="empty for the system" />
         </Filters>
       )}
-      <Loaded load={load}>
+      <LastLoaded load={load}>
         {({ issuers, warnings }) =>
           issuers.length === 0 ? (
             <Empty>There are none. Create one with 'spike auth issuer create'.</Empty>
@@ -63,7 +66,7 @@ export function IssuersPage({ route }: { route: Route }) {
             ))
           )
         }
-      </Loaded>
+      </LastLoaded>
     </>
   );
 }
@@ -189,18 +192,20 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
   const [dialog, setDialog] = useState<{ unblock?: string }>();
   const mayChange = may("issuer put");
   const prefix = `${qualifiedName(issuer)}:`;
-  const [outcome, setOutcome] = useState<Schema["BlockLoginResponse"] & { title: string }>();
+  const results: ComponentChild[] = [];
   const change = async (send: typeof api.block, verb: string, login: Schema["BlockLoginRequest"]) => {
-    setOutcome({ ...(await send(login)), title: `${verb} ${login.subject}` });
+    const result = await send(login);
+    results.push(<BlockNotice key={login.subject} {...result} title={`${verb} ${login.subject}`} />);
+    announce([...results]);
     reload();
   };
-  const block = async ({ subject = "" }: Params) => {
+  const block = async ({ subject = "" }: Params, work: Work) => {
     const typed = prefix + subject.trim();
     // The block itself refuses a name that can match no login, and also works where this lookup does not.
     const request = { subject: `${issuer.tenant ? "" : "/"}${typed}`, subjectAsActor: true };
     const found = await api.resolveSubject(request).catch(() => undefined);
     const logins = found?.logins?.filter((login) => login.startsWith(prefix)) ?? [];
-    for (const login of logins.length > 0 ? logins : [typed]) await change(api.block, "Blocked", splitLogin(login));
+    await work.each(logins.length > 0 ? logins : [typed], (login) => change(api.block, "Blocked", splitLogin(login)));
   };
   const onClose = () => setDialog(undefined);
   const unblock = dialog?.unblock;
@@ -214,15 +219,6 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
           </button>
         )}
       </div>
-      {outcome && (
-        <Notice tone={outcome.warnings?.length ? "warning" : "info"} title={outcome.title}>
-          {outcome.incident && <IncidentOfBlock id={outcome.incident} />}
-          {outcome.warnings?.map((warning) => (
-            <div key={warning}>{sentence(warning)}</div>
-          ))}
-          {outcome.blockedSubjects?.length ? `Its account is blocked as ${outcome.blockedSubjects.join(", ")}.` : ""}
-        </Notice>
-      )}
       <Table
         rows={issuer.blocks?.filter((each) => !each.unblockedAt).map((each) => each.subject) ?? []}
         empty="No login is blocked."
@@ -264,5 +260,17 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
         </ActionDialog>
       )}
     </>
+  );
+}
+
+function BlockNotice(outcome: Schema["BlockLoginResponse"] & { title: string }) {
+  return (
+    <Notice tone={outcome.warnings?.length ? "warning" : "info"} title={outcome.title}>
+      {outcome.incident && <IncidentOfBlock id={outcome.incident} />}
+      {outcome.warnings?.map((warning) => (
+        <div key={warning}>{sentence(warning)}</div>
+      ))}
+      {outcome.blockedSubjects?.length ? `Its account is blocked as ${outcome.blockedSubjects.join(", ")}.` : ""}
+    </Notice>
   );
 }

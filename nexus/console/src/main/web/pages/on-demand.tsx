@@ -2,12 +2,12 @@ import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Input } from "../components/forms";
 import { Panel } from "../components/layout";
-import { Failure } from "../components/states";
+import { announceOutcome, Failure } from "../components/states";
 import { Table } from "../components/tables";
 import { RowButton, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useLoad } from "../lib/load";
-import { href, type Params, REFRESH } from "../lib/route";
+import { href, type Params, refresh } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { duration, toSeconds } from "../lib/time";
 
@@ -53,7 +53,8 @@ export function OnDemandGrants() {
 function StartDialog({ grant: { path, level, maxSeconds }, onClose }: { grant: Grant; onClose(): void }) {
   const start = async ({ reason = "", duration: text = "" }: Params) => {
     await api.startAccess({ path, level, reason, forSeconds: text.trim() ? toSeconds(text.trim()) : 0 });
-    dispatchEvent(new Event(REFRESH));
+    announceOutcome({ title: `You are ${level} of ${showSpaces(path)}` });
+    refresh();
   };
   return (
     <ActionDialog title={`Become ${level} of ${showSpaces(path)}`} submit="Start access" run={start} onClose={onClose}>

@@ -2,16 +2,16 @@ import { useState } from "preact/hooks";
 import { type AccessEntry, AccessGaps, ENTRY_COLUMNS } from "../components/access-entries";
 import { focusHeading, Heading, Panel } from "../components/layout";
 import { PathTabs } from "../components/path-tabs";
-import { Loaded, Notice } from "../components/states";
+import { CheckFailure, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { RowButton, Time } from "../components/values";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
-import { isTransitKey } from "../lib/paths";
-import { REFRESH, type Route } from "../lib/route";
+import { isTransitKey, tenantOf } from "../lib/paths";
+import { type Params, type Route, refresh } from "../lib/route";
 import { showSpaces } from "../lib/text";
-import { GrantDialog, GrantNotice, type GrantResult } from "./access-grant";
+import { GrantDialog } from "./access-grant";
 import { RevokeDialog } from "./access-revoke";
 import { WhoCan } from "./secret-access";
 import { Breadcrumbs } from "./secrets";
@@ -38,7 +38,7 @@ export function PathAccessPage({ route }: { route: Route }) {
           In a grant, it would mean a folder or a transit key. Use the Access tab of the folder above, or a policy.
         </Notice>
       ) : (
-        <AccessList key={path} path={path === "tenants/" || path === "/" ? "" : path} />
+        <AccessList key={path} path={path === "tenants/" || path === "/" ? "" : path} params={route.params} />
       )}
       {secret && seesAudit && <Patterns path={secret} />}
     </>
@@ -46,17 +46,17 @@ export function PathAccessPage({ route }: { route: Route }) {
 }
 
 /** An empty path lists everything, and cannot be granted. */
-function AccessList({ path }: { path: string }) {
-  const { may } = useCaller();
+function AccessList({ path, params }: { path: string; params: Params }) {
+  const { may, isSuperuser } = useCaller();
+  const tenant = isSuperuser ? tenantOf(path) : "";
+  const closed = useLoad(tenant, async (signal) =>
+    Boolean(tenant && (await api.tenant({ name: tenant }, { signal })).tenants[0]?.closedToOperator),
+  );
+  const mayChange = closed.last === false;
   const load = useLoad(path, (signal) => api.listAccess({ path }, { signal }));
-  const [isGranting, setGranting] = useState(false);
-  const [granted, setGranted] = useState<GrantResult>();
+  const mayGrant = Boolean(path) && mayChange && may("policy put");
+  const [granting, setGranting] = useState(params.subject ? params : undefined);
   const [revoking, setRevoking] = useState<AccessEntry>();
-  const onChanged = (result?: GrantResult) => {
-    setGranted(result);
-    // The patterns below the list have changed too.
-    dispatchEvent(new Event(REFRESH));
-  };
   const actions = {
     Actions: (entry: AccessEntry) =>
       entry.kind === "grant" && (
@@ -65,20 +65,15 @@ function AccessList({ path }: { path: string }) {
   };
   return (
     <>
-      {granted && <GrantNotice {...granted} />}
+      <CheckFailure title="The tenant could not be checked, so no change is offered" load={closed} />
+      {closed.last && (
+        <Notice tone="info">This tenant is closed to operators. Only its pilot can change access.</Notice>
+      )}
       <Panel
         title="Who has access"
         actions={
-          path &&
-          may("policy put") && (
-            <button
-              type="button"
-              class="primary"
-              onClick={() => {
-                setGranted(undefined);
-                setGranting(true);
-              }}
-            >
+          mayGrant && (
+            <button type="button" class="primary" onClick={() => setGranting({})}>
               Give access
             </button>
           )
@@ -87,7 +82,7 @@ function AccessList({ path }: { path: string }) {
         {!path && <p class="muted">This list covers all paths. Access is given on one tenant, folder or secret.</p>}
         <Loaded load={load}>
           {({ entries, gaps, auditGaps }) => (
-            <div class="stack" aria-busy={load.loading}>
+            <div class="stack" aria-busy={load.loading || closed.loading}>
               <AccessGaps title="Others may have access too" gaps={gaps} />
               <AccessGaps title="Holders and last use may be incomplete" gaps={auditGaps} />
               <Table
@@ -103,19 +98,19 @@ function AccessList({ path }: { path: string }) {
                         {auditGaps?.length || state === "possible" ? "Unknown" : "No use recorded"}
                       </span>
                     ),
-                  ...(may("policy delete") ? actions : {}),
+                  ...(mayChange && may("policy delete") ? actions : {}),
                 }}
               />
             </div>
           )}
         </Loaded>
       </Panel>
-      {isGranting && <GrantDialog path={path} onGranted={onChanged} onClose={() => setGranting(false)} />}
+      {granting && mayGrant && <GrantDialog path={path} suggested={granting} onClose={() => setGranting(undefined)} />}
       {revoking && (
         <RevokeDialog
           grant={revoking}
           shownPath={path}
-          onChanged={onChanged}
+          onChanged={refresh}
           onClose={(isRemoved) => {
             setRevoking(undefined);
             // The button that opened the dialog is gone, or now belongs to another row.

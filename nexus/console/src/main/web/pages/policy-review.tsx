@@ -1,14 +1,14 @@
 import { useMemo, useState } from "preact/hooks";
+import { ActionForm } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
-import { Failure, Notice } from "../components/states";
+import { announceOutcome, Failure, Notice } from "../components/states";
 import { Report } from "../components/tables";
 import { Identity, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { ApiError } from "../lib/http";
-import { useAction, useLoad } from "../lib/load";
+import { useLoad } from "../lib/load";
 import { loadEffects } from "../lib/reports";
-import { navigate } from "../lib/route";
 import { number, sentence } from "../lib/text";
 import { DAY, iso } from "../lib/time";
 import { PolicyMatches } from "./policy-matches";
@@ -17,7 +17,8 @@ export type Draft = Schema["PutPolicyRequest"];
 export type Change = { put: Draft; delete?: never } | { put?: never; delete: string };
 
 /** Shows what a change would do, and then offers to make it. `cas` is the version that was edited; 0 for none. */
-export function Review({ change, cas }: { change: Change; cas: number }) {
+export function Review(props: { change: Change; cas: number; onSaved(): void; onCancel(): void }) {
+  const { change, cas } = props;
   const { seesAudit, may } = useCaller();
   const since = useMemo(() => iso(Date.now() - 30 * DAY), []);
   const policies = change.put ? [change.put] : [];
@@ -32,10 +33,10 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
     change.put && may("policy lint") ? (await api.lint({ policies }, { signal })).findings : [],
   );
   const invalid = [effects.error, findings.error].find((error) => error instanceof ApiError && error.status === 400);
-  const action = useAction();
   const apply = async () => {
     await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
-    navigate("policies");
+    props.onSaved();
+    announceOutcome({ title: change.put ? "Saved the policy" : "Deleted the policy" });
   };
   if (invalid) return <Failure error={invalid} />;
   return (
@@ -57,18 +58,13 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
             "Last (UTC)": (effect) => <Time value={effect.last} />,
           }}
         />
-        <Failure error={action.error} />
-        <div class="row">
-          <button
-            type="button"
-            class={change.put ? "primary" : "danger"}
-            disabled={effects.loading || findings.loading}
-            onClick={() => action.run(apply)}
-          >
-            {change.put ? "Save policy" : "Delete policy"}
-            {effects.error ? " without a simulation" : ""}
-          </button>
-        </div>
+        <ActionForm
+          submit={`${change.put ? "Save" : "Delete"} policy${effects.error ? " without a simulation" : ""}`}
+          danger={!change.put}
+          disabled={effects.loading || findings.loading}
+          run={apply}
+          onClose={props.onCancel}
+        />
       </Panel>
     </>
   );

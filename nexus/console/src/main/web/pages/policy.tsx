@@ -1,14 +1,15 @@
 import { useState } from "preact/hooks";
 import { Checkbox, Form, Input, TextArea } from "../components/forms";
 import { Badge, Heading, Panel } from "../components/layout";
-import { Loaded } from "../components/states";
+import { LastLoaded } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { TimeLimit } from "../components/time-limit";
 import { Identity, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
-import type { Route } from "../lib/route";
+import { navigate, type Route } from "../lib/route";
+import { UNSAVED, useLeaveGuard } from "../lib/unsaved";
 import { type Change, type Draft, Review } from "./policy-review";
 
 const PERMISSIONS: Draft["permissions"] = [
@@ -38,7 +39,7 @@ function ExistingPolicy({ name }: { name: string }) {
   const load = useLoad(name, (signal) => api.policy({ id: name }, { signal }));
   return (
     <>
-      <Loaded load={load}>{(policy) => <Editor stored={policy} />}</Loaded>
+      <LastLoaded load={load}>{(policy) => <Editor stored={policy} />}</LastLoaded>
       <Panel title="History">
         <CursorTable
           input={name}
@@ -75,6 +76,16 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
   const [exclusions, setExclusions] = useState(stored?.excludePatterns?.join("\n") ?? "");
   const { may } = useCaller();
   const [change, setChange] = useState<Change>();
+  // The draft stays based on this version, even if a newer one is loaded.
+  const [cas] = useState(stored?.version ?? 0);
+  const guard = useLeaveGuard();
+  const onInput = () => {
+    guard.current = UNSAVED;
+  };
+  const onSaved = () => {
+    guard.current = "";
+    navigate("policies");
+  };
   const edit = (fields: Partial<Draft>) => {
     setDraft({ ...draft, ...fields });
     // Only what was simulated can be saved.
@@ -92,7 +103,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
     <>
       <Panel title="Rule">
         <TimeLimit limit={draft.timeLimit} />
-        <Form class="stack" onSubmit={() => setChange({ put: withExclusions(draft, exclusions) })}>
+        <Form class="stack" onInput={onInput} onSubmit={() => setChange({ put: withExclusions(draft, exclusions) })}>
           {!stored && <Input label="Name" {...field("name")} />}
           <Input
             label="Identities (RE2 pattern)"
@@ -131,7 +142,15 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
           </div>
         </Form>
       </Panel>
-      {change && <Review key={JSON.stringify(change)} change={change} cas={stored?.version ?? 0} />}
+      {change && (
+        <Review
+          key={JSON.stringify(change)}
+          change={change}
+          cas={cas}
+          onSaved={onSaved}
+          onCancel={() => setChange(undefined)}
+        />
+      )}
     </>
   );
 }

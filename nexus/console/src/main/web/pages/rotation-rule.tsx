@@ -39,7 +39,7 @@ export function RuleDialog({ details: { path }, onChanged, onClose }: SecretDial
       })),
     };
     if ((await api.metadata({ path })).rotation)
-      throw new Error("someone has just added a rule; cancel, and reload the page");
+      throw new Error("the secret has a rule now, from your earlier attempt or from someone else; cancel to see it");
     await api.setRotation({ path, rule });
     onChanged({ title: "Added the rotation rule" });
   };

@@ -1,11 +1,7 @@
+import type { Outcome } from "../components/states";
 import type { Schema } from "../lib/api";
 import type { Capabilities } from "../lib/caller";
-import { sentence } from "../lib/text";
-
-export interface Outcome {
-  title: string;
-  warnings?: string[];
-}
+import { showSpaces } from "../lib/text";
 
 /** What the panels and dialogs of a secret's page share. */
 export interface SecretProps {
@@ -13,6 +9,8 @@ export interface SecretProps {
   /** Allows no changes while an earlier state is shown. */
   capabilities: Capabilities;
   asOf?: string;
+  /** Whether `details` is about to be replaced, as after the user's own change. */
+  isReloading: boolean;
   /** Reports a change, and loads the secret again. */
   onChanged(outcome: Outcome): void;
   reload(): void;
@@ -23,16 +21,16 @@ export interface SecretDialogProps extends SecretProps {
 }
 
 export function quoted(keys: string[]): string {
-  return keys.map((key) => `'${key}'`).join(", ");
+  return keys.map((key) => `'${showSpaces(key)}'`).join(", ");
 }
 
 export function withWarning(title: string, { warning }: { warning?: string }): Outcome {
-  return { title, warnings: warning ? [sentence(warning)] : [] };
+  return { title, warnings: warning ? [warning] : [] };
 }
 
 export function saved({ version, warning, lostKeys }: Omit<Schema["WriteSecretAnswer"], "neighbours">): Outcome {
   const lost = lostKeys.length > 0 ? [`It no longer has these keys: ${quoted(lostKeys)}`] : [];
-  return { title: `Saved as version ${version}`, warnings: [...(warning ? [sentence(warning)] : []), ...lost] };
+  return { title: `Saved as version ${version}`, warnings: [...(warning ? [warning] : []), ...lost] };
 }
 
 /** Empty if the caller may not see them. */

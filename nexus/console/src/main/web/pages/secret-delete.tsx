@@ -1,6 +1,8 @@
+import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { ConfirmManagedKeys } from "../components/managed-keys";
 import { api, type Schema } from "../lib/api";
+import { ConflictNotice, useConflict } from "./secret-conflict";
 import { type SecretDialogProps, withWarning } from "./secret-context";
 import { DeleteExposure, RollbackExposure } from "./secret-exposure";
 
@@ -12,9 +14,11 @@ export function lastDeleted({ versions }: Schema["SecretDetails"]): number[] {
   return deleted.filter((each) => ended(each) === latest).map((each) => each.version);
 }
 
-export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps) {
+export function DeleteSecret(props: SecretDialogProps) {
+  const { details, onChanged, onClose } = props;
+  const conflict = useConflict(props);
   const run = async () => {
-    const response = await api.deleteVersions({ path: details.path, all: true, cas: details.currentVersion });
+    const response = await conflict.write((cas) => api.deleteVersions({ path: details.path, all: true, cas }));
     onChanged(withWarning("Deleted all versions", response));
   };
   return (
@@ -22,14 +26,17 @@ export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps)
       <p>Clients can no longer read any of its versions. You can undelete them for 30 days.</p>
       <DeleteExposure path={details.path} />
       <ConfirmManagedKeys keys={details.managedKeys} />
+      <ConflictNotice conflict={conflict} />
     </ActionDialog>
   );
 }
 
-export function DeleteVersion({ details, version, onChanged, onClose }: SecretDialogProps & { version: number }) {
-  const { path, currentVersion } = details;
+export function DeleteVersion(props: SecretDialogProps & { version: number }) {
+  const { details, version, onChanged, onClose } = props;
+  const conflict = useConflict(props);
+  const { path, currentVersion } = conflict.found?.details ?? conflict.base;
   const run = async () => {
-    const response = await api.deleteVersions({ path, versions: [version], cas: currentVersion });
+    const response = await conflict.write((cas) => api.deleteVersions({ path, versions: [version], cas }));
     onChanged(withWarning(`Deleted version ${version}`, response));
   };
   return (
@@ -42,25 +49,30 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
       </p>
       {version === currentVersion && <DeleteExposure path={path} />}
       {version === currentVersion && <ConfirmManagedKeys keys={details.managedKeys} />}
+      <ConflictNotice conflict={conflict} />
     </ActionDialog>
   );
 }
 
 export function UndeleteSecret(props: SecretDialogProps) {
-  return <Undelete {...props} versions={lastDeleted(props.details)} />;
+  const [versions] = useState(() => lastDeleted(props.details));
+  return <Undelete {...props} versions={versions} />;
 }
 
 export function UndeleteVersion(props: SecretDialogProps & { version: number }) {
   return <Undelete {...props} versions={[props.version]} />;
 }
 
-function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps & { versions: number[] }) {
+function Undelete(props: SecretDialogProps & { versions: number[] }) {
+  const { versions, onChanged, onClose } = props;
+  const conflict = useConflict(props);
+  const details = conflict.found?.details ?? conflict.base;
   const { path, currentVersion } = details;
   const newest = Math.max(...versions);
   const becomesCurrent = newest === details.versions[0]?.version;
   const named = `version${versions.length > 1 ? "s" : ""} ${versions.join(", ")}`;
   const run = async () => {
-    const response = await api.undeleteVersions({ path, versions, cas: currentVersion });
+    const response = await conflict.write((cas) => api.undeleteVersions({ path, versions, cas }));
     onChanged(withWarning(`Undeleted ${named}`, response));
   };
   return (
@@ -72,6 +84,7 @@ function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps &
       </p>
       {newest > currentVersion && <RollbackExposure path={path} version={newest} />}
       {becomesCurrent && <ConfirmManagedKeys keys={details.managedKeys} />}
+      <ConflictNotice conflict={conflict} />
     </ActionDialog>
   );
 }

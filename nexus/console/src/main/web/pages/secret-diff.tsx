@@ -1,42 +1,27 @@
 import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
 import { LineNumbers, MarkedText } from "../components/changed-lines";
 import { Select } from "../components/forms";
-import { Badge, Dialog } from "../components/layout";
-import { Failure } from "../components/states";
+import { Badge } from "../components/layout";
 import { Table } from "../components/tables";
 import { Hidden, RowButton } from "../components/values";
 import { api } from "../lib/api";
 import { canonical, members } from "../lib/json";
 import { changedLines } from "../lib/line-diff";
-import { useAction } from "../lib/load";
 import { asOfHeader } from "../lib/time";
 import { keysOf, type SecretDialogProps } from "./secret-context";
 
-export function DiffDialog(props: SecretDialogProps & { version: number }) {
-  const { details, version, onClose } = props;
+/** Starts from the key names, because comparing values is an audited read of both versions. */
+export function DiffDialog({ details, asOf, version, onClose }: SecretDialogProps & { version: number }) {
   const [other, setOther] = useState(details.currentVersion);
   const others = details.versions.filter((each) => each.state === "live" && each.version !== version);
-  return (
-    <Dialog title={`Compare version ${version}`} onClose={onClose}>
-      <Select
-        label="With"
-        value={String(other)}
-        options={Object.fromEntries(others.map((each) => [each.version, `Version ${each.version}`]))}
-        onChange={(event) => setOther(Number(event.currentTarget.value))}
-      />
-      <Diff key={other} {...props} older={Math.min(version, other)} newer={Math.max(version, other)} />
-    </Dialog>
-  );
-}
-
-/** Starts from the key names, because comparing values is an audited read of both versions. */
-function Diff({ details, asOf, older, newer, onClose }: SecretDialogProps & { older: number; newer: number }) {
-  const [values, setValues] = useState<Map<string, string>[]>();
+  const [older, newer] = [Math.min(version, other), Math.max(version, other)];
+  const [compared, setCompared] = useState<{ other: number; values: Map<string, string>[] }>();
+  const values = compared?.other === other ? compared.values : undefined;
   const [revealed, setRevealed] = useState<string>();
-  const action = useAction();
   const read = async (version: number) =>
     new Map(members(await api.read(details.path, version, { asOf: asOfHeader(asOf) })));
-  const compare = async () => setValues(await Promise.all([older, newer].map(read)));
+  const compare = async () => setCompared({ other, values: await Promise.all([older, newer].map(read)) });
   const [before = [], after = []] =
     values?.map((each) => [...each.keys()]) ?? [older, newer].map((version) => keysOf(details, version));
   const change = (key: string) => {
@@ -67,7 +52,23 @@ function Diff({ details, asOf, older, newer, onClose }: SecretDialogProps & { ol
     />
   );
   return (
-    <>
+    <ActionDialog
+      title={`Compare version ${version}`}
+      submit={!values && "Compare values"}
+      readOnly
+      run={compare}
+      onClose={onClose}
+    >
+      <Select
+        label="With"
+        value={String(other)}
+        options={Object.fromEntries(others.map((each) => [each.version, `Version ${each.version}`]))}
+        onChange={(event) => {
+          setOther(Number(event.currentTarget.value));
+          setCompared(undefined);
+          setRevealed(undefined);
+        }}
+      />
       <Table
         rows={[...new Set([...before, ...after])].sort()}
         empty="No keys are visible."
@@ -80,20 +81,6 @@ function Diff({ details, asOf, older, newer, onClose }: SecretDialogProps & { ol
         }}
       />
       <p class="muted">Comparing values does not show them, but the audit log records a read of both versions.</p>
-      <Failure error={action.error} />
-      <div class="row">
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
-        <button
-          type="button"
-          class="primary"
-          aria-disabled={action.busy || Boolean(values)}
-          onClick={() => values || action.run(compare)}
-        >
-          Compare values
-        </button>
-      </div>
-    </>
+    </ActionDialog>
   );
 }

@@ -1,18 +1,20 @@
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { ActionForm } from "../components/action-dialog";
 import { EnvFileInput } from "../components/env-file";
-import { Checkbox, Form, Input, TextArea } from "../components/forms";
+import { Checkbox, Choice, Input, TextArea } from "../components/forms";
 import { Heading } from "../components/layout";
 import { ConfirmManagedKeys } from "../components/managed-keys";
-import { Failure, Notice } from "../components/states";
+import { usePermission } from "../components/permission";
 import { api } from "../lib/api";
 import { loadCapabilities } from "../lib/caller";
-import { isString, type Member, toObject, toText } from "../lib/json";
-import { useAction, useLoad } from "../lib/load";
+import { isString, type Member, toObject, toText, typeOf } from "../lib/json";
 import { metadata } from "../lib/move";
 import { checkNewPath } from "../lib/paths";
 import { navigate, type Params, type Route } from "../lib/route";
 import { random } from "../lib/session";
+import { type Conflict, ConflictNotice, differs } from "./secret-conflict";
+import { quoted } from "./secret-context";
 
 interface Row {
   id: number;
@@ -29,36 +31,59 @@ function toRow([key, json]: Member): Row {
   return { id: ++lastId, key, text: toText(json), isJson: !isString(json), stored: json };
 }
 
-function toData(rows: Row[]): string {
+function toJson({ text, isJson, stored }: Row): string {
+  return stored ?? (isJson ? text : JSON.stringify(text));
+}
+
+function check(rows: Row[]): void {
   const keys = new Set<string>();
-  return toObject(
-    rows.map(({ key, text, isJson, stored }) => {
-      if (keys.has(key)) throw new Error(`the key '${key}' appears twice; rename or remove one`);
-      keys.add(key);
-      try {
-        if (isJson) JSON.parse(text);
-      } catch {
-        // The parser's message would quote the value.
-        throw new Error(`the value of '${key}' is not valid JSON; correct it, or clear its JSON box`);
-      }
-      return [key, stored ?? (isJson ? text : JSON.stringify(text))];
-    }),
-  );
+  for (const { key, text, isJson } of rows) {
+    if (keys.has(key)) throw new Error(`the key '${key}' appears twice; rename or remove one`);
+    keys.add(key);
+    if (isJson && !typeOf(text)) {
+      throw new Error(`the value of '${key}' is not valid JSON; correct it, or clear its JSON box`);
+    }
+  }
+}
+
+/** Applies the user's edits to a colleague's version. A key that both have changed needs a decision. */
+function rebase(initial: Member[], rows: Row[], theirs: Map<string, string>) {
+  const base = new Map(initial);
+  const mine = new Map(rows.map((row) => [row.key, toJson(row)]));
+  const edited = [...new Set([...base.keys(), ...mine.keys()])].filter((key) => base.get(key) !== mine.get(key));
+  const clashes = edited.filter((key) => differs(base.get(key), theirs.get(key)) && mine.get(key) !== theirs.get(key));
+  const merge = (fields: Params): Member[] => {
+    const merged = new Map(theirs);
+    for (const key of edited.filter((key) => fields[`keep ${key}`] !== "theirs")) {
+      const json = mine.get(key);
+      if (json === undefined) merged.delete(key);
+      else merged.set(key, json);
+    }
+    return [...merged];
+  };
+  return { clashes, merge };
 }
 
 export function SecretEditor(props: {
   initial: Member[];
   managedKeys?: string[];
+  conflict?: Conflict;
+  disabled?: boolean;
   /** `fields` are the named inputs among the children. */
   save(data: string, fields: Params): Promise<void>;
-  onCancel(): void;
+  onClose(): void;
   children?: ComponentChildren;
 }) {
-  const [rows, setRows] = useState(() =>
-    (props.initial.length > 0 ? props.initial : [["", '""'] as Member]).map(toRow),
-  );
-  const action = useAction();
-  useLayoutEffect(() => document.querySelector<HTMLElement>("form.editor input")?.focus(), []);
+  const { conflict } = props;
+  const [initialRows] = useState(() => (props.initial.length > 0 ? props.initial : [["", '""'] as Member]).map(toRow));
+  const [rows, setRows] = useState(initialRows);
+  useLayoutEffect(() => document.querySelector<HTMLElement>(".panel form input")?.focus(), []);
+  const theirs = conflict?.found?.values?.get(conflict.cas);
+  const rebased = theirs && rebase(props.initial, rows, theirs);
+  const save = (fields: Params) => {
+    check(rows);
+    return props.save(toObject(rebased?.merge(fields) ?? rows.map((row) => [row.key, toJson(row)])), fields);
+  };
   // The Vault API can store an empty key.
   const needsKeys = props.initial.every(([key]) => key !== "");
   const change = (row: Row, changes: Partial<Row>) =>
@@ -77,7 +102,13 @@ export function SecretEditor(props: {
       ...[...values].map(([key, value]) => toRow([key, JSON.stringify(value)])),
     ]);
   return (
-    <Form class="stack editor" onSubmit={(fields) => action.run(async () => props.save(toData(rows), fields))}>
+    <ActionForm
+      submit="Save"
+      disabled={props.disabled}
+      isEdited={rows !== initialRows}
+      run={save}
+      onClose={props.onClose}
+    >
       {props.children}
       {rows.map((row, index) => (
         <fieldset key={row.id} class="filters" aria-label={`Entry ${index + 1}`}>
@@ -97,41 +128,47 @@ export function SecretEditor(props: {
           </button>
         </fieldset>
       ))}
-      <EnvFileInput onRead={addFromFile} />
-      <ConfirmManagedKeys keys={props.managedKeys?.filter(isChanged)} />
-      <Failure error={action.error} />
       <div class="row">
-        <button type="submit" class="primary" aria-disabled={action.busy}>
-          Save
-        </button>
         <button type="button" onClick={() => setRows([...rows, toRow(["", '""'])])}>
           Add key
         </button>
-        <button type="button" onClick={props.onCancel}>
-          Cancel
-        </button>
       </div>
-    </Form>
+      <EnvFileInput onRead={addFromFile} />
+      <ConfirmManagedKeys keys={props.managedKeys?.filter(isChanged)} />
+      {conflict && <ConflictNotice conflict={conflict} keys={rebased && []} />}
+      {rebased && <p>Saving applies your edits to version {conflict?.cas}, and keeps its other changes.</p>}
+      {rebased?.clashes.map((key) => (
+        <Choice
+          key={`${conflict?.cas} ${key}`}
+          legend={`You have both changed ${quoted([key])}`}
+          name={`keep ${key}`}
+          options={{ theirs: "Keep theirs", mine: "Overwrite with mine" }}
+        />
+      ))}
+    </ActionForm>
   );
 }
 
 export function NewSecretPage({ route }: { route: Route }) {
   const { prefix = "" } = route.params;
   const [path, setPath] = useState(prefix);
-  const [entered, setEntered] = useState("");
-  const isDenied = useLoad(entered, async (signal) =>
-    entered ? !(await loadCapabilities(entered, signal)).may("secret put") : false,
-  ).data;
+  const permission = usePermission(path, "secret put", "You may not write to this path.");
   const [managed, setManaged] = useState<{ path: string; keys: string[] }>();
+  const created = useRef<string>();
   const create = async (data: string) => {
     checkNewPath(path);
+    const { may } = await loadCapabilities(path);
+    if (!may("secret put")) throw new Error("not saved: choose a path that you may write to");
     // A deleted secret keeps its rule.
-    if (managed?.path !== path && (await loadCapabilities(path)).may("secret metadata")) {
+    if (managed?.path !== path && may("secret metadata")) {
       const { managedKeys: keys, currentVersion } = await metadata(path);
-      if (keys && currentVersion === 0) return setManaged({ path, keys });
+      if (keys && currentVersion === 0) {
+        setManaged({ path, keys });
+        throw new Error("not saved yet: confirm the change to the managed keys");
+      }
     }
     await api.write(path, data, 0);
-    navigate("secret", { path });
+    created.current = path;
   };
   return (
     <>
@@ -141,16 +178,13 @@ export function NewSecretPage({ route }: { route: Route }) {
           initial={[]}
           managedKeys={managed?.path === path ? managed.keys : undefined}
           save={create}
-          onCancel={() => navigate("secrets", { prefix })}
+          disabled={permission.isRefused}
+          onClose={() =>
+            created.current ? navigate("secret", { path: created.current }) : navigate("secrets", { prefix })
+          }
         >
-          <Input
-            label="Path"
-            required
-            value={path}
-            onInput={(event) => setPath(event.currentTarget.value)}
-            onBlur={() => setEntered(path)}
-          />
-          {isDenied && entered === path && <Notice tone="warning">You may not write to this path.</Notice>}
+          <Input label="Path" required value={path} onInput={(event) => setPath(event.currentTarget.value)} />
+          {permission.notice}
         </SecretEditor>
       </div>
     </>

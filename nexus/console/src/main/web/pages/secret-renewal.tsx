@@ -1,51 +1,35 @@
 import { useState } from "preact/hooks";
-import { focusHeading, Panel } from "../components/layout";
-import { Empty, Failure } from "../components/states";
+import { Panel } from "../components/layout";
+import { ActionFailure, Empty } from "../components/states";
 import { ValidityFields, withValidity } from "../components/validity-fields";
+import { useAction } from "../lib/action";
 import { api, type Schema } from "../lib/api";
 import { type Member, members } from "../lib/json";
-import { useAction } from "../lib/load";
 import type { Params } from "../lib/route";
 import { invalidity } from "../lib/validity";
-import { type SecretProps, saved } from "./secret-context";
+import { useConflict } from "./secret-conflict";
+import { type SecretDialogProps, type SecretProps, saved } from "./secret-context";
 import { SecretEditor } from "./secret-editor";
 
+export interface Renewal {
+  secret: Schema["SecretInfo"];
+  values: Member[];
+}
+
 /** Takes the place of the values while a secret is outside its validity period. */
-export function SecretRenewal({ details, capabilities: { may }, onChanged }: SecretProps) {
+export function InvalidValues({
+  details,
+  capabilities: { may },
+  onEdit,
+}: SecretProps & { onEdit(renewal: Renewal): void }) {
   const { path, currentVersion } = details;
-  const [current, setCurrent] = useState<{ secret: Schema["SecretInfo"]; values: Member[] }>();
   const action = useAction();
   const edit = async (reveal: boolean) => {
     const { secret, data } = reveal
       ? await api.readIgnoringValidity(path)
       : { ...(await api.metadata({ path })), data: "null" };
-    setCurrent({ secret, values: members(data) });
+    onEdit({ secret, values: members(data) });
   };
-  const close = () => {
-    setCurrent(undefined);
-    focusHeading();
-  };
-  if (current) {
-    const { secret, values } = current;
-    const save = async (data: string, fields: Params) => {
-      const attributes = withValidity(secret.attributes, fields);
-      if (invalidity(attributes) === "expired") {
-        throw new Error("the new version would already be expired; set a later 'Valid until', or clear it");
-      }
-      const written = await api.writeTyped({ path, attributes, revision: secret.revision }, data);
-      const kept = new Map(members(data));
-      const lostKeys = values.map(([key]) => key).filter((key) => !kept.has(key));
-      close();
-      onChanged(saved({ version: written.secret.version, warning: written.warning, lostKeys }));
-    };
-    return (
-      <Panel title="New version">
-        <SecretEditor managedKeys={details.managedKeys} initial={values} save={save} onCancel={close}>
-          <ValidityFields stored={secret.attributes} />
-        </SecretEditor>
-      </Panel>
-    );
-  }
   const mayReveal = currentVersion > 0 && may("secret get");
   const actions = may("secret terms") && (
     <>
@@ -61,9 +45,44 @@ export function SecretRenewal({ details, capabilities: { may }, onChanged }: Sec
   );
   return (
     <Panel title="Values" actions={actions}>
-      <Failure error={action.error} />
+      <ActionFailure error={action.error} />
       <Empty>Clients cannot read the values outside the validity period.</Empty>
       {actions && mayReveal && <p class="muted">The audit log records Reveal as a read.</p>}
     </Panel>
+  );
+}
+
+/** Writes new values and new dates at once. */
+export function RenewalEditor(props: SecretDialogProps & Renewal) {
+  const { path, managedKeys } = props.details;
+  const conflict = useConflict(props);
+  const [latest, setLatest] = useState<Schema["ReadMetadataResponse"]>();
+  // A newer revision is used only once the user has been told about its version.
+  const secret = latest?.currentVersion === conflict.cas ? latest.secret : props.secret;
+  const save = async (data: string, fields: Params) => {
+    const attributes = withValidity(secret.attributes, fields);
+    if (invalidity(attributes) === "expired") {
+      throw new Error("the new version would already be expired; set a later 'Valid until', or clear it");
+    }
+    const written = await conflict.write(() =>
+      api.writeTyped({ path, attributes, revision: secret.revision }, data).catch(async (error) => {
+        if (error.status === 409) setLatest(await api.metadata({ path }));
+        throw error;
+      }),
+    );
+    const kept = new Map(members(data));
+    const lostKeys = props.values.map(([key]) => key).filter((key) => !kept.has(key));
+    props.onChanged(saved({ version: written.secret.version, warning: written.warning, lostKeys }));
+  };
+  return (
+    <SecretEditor
+      managedKeys={managedKeys}
+      initial={props.values}
+      conflict={conflict}
+      save={save}
+      onClose={props.onClose}
+    >
+      <ValidityFields stored={props.secret.attributes} />
+    </SecretEditor>
   );
 }

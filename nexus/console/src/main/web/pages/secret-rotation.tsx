@@ -4,6 +4,7 @@ import { Checkbox } from "../components/forms";
 import { Facts, Panel } from "../components/layout";
 import { Notice } from "../components/states";
 import { Time } from "../components/values";
+import type { Work } from "../lib/action";
 import type { Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
@@ -31,11 +32,11 @@ export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation
   const { seesAudit } = useCaller();
   const { path, rule, state, rotatedAt, nextAttempt, error, oldestValidVersion, verification } = rotation;
   const [isOpen, setOpen] = useState(false);
-  const run = async (values: Params) => {
-    const done = await rotate(path, Boolean(values.revoke), Boolean(values.ignoreWindow)).finally(secret.reload);
+  const run = async (values: Params, { signal }: Work) => {
+    const done = await rotate(path, Boolean(values.revoke), signal, Boolean(values.ignoreWindow));
     secret.onChanged({
       title: `Rotated to version ${done.version}`,
-      warnings: leftUndone(done, Boolean(values.revoke)).map(sentence),
+      warnings: leftUndone(done, Boolean(values.revoke)),
     });
   };
   const button = state !== "paused" && secret.details.currentVersion > 0 && secret.capabilities.may("secret terms") && (
@@ -70,7 +71,13 @@ export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation
         }}
       />
       {isOpen && (
-        <ActionDialog title="Rotate this secret?" submit="Rotate" run={run} onClose={() => setOpen(false)}>
+        <ActionDialog
+          title="Rotate this secret?"
+          submit="Rotate"
+          stop="Stop waiting"
+          run={run}
+          onClose={() => setOpen(false)}
+        >
           <p>The rotation controller writes a new version, without waiting for holders of older ones.</p>
           {rule.target ? (
             <Checkbox label="Also invalidate the current credential, as after a leak" name="revoke" />

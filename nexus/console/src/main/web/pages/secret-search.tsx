@@ -38,7 +38,7 @@ export function WordMatches({ params }: { params: Params }) {
         const request = { prefix, words, selector, expiresBefore, withDeleted: Boolean(deleted), after, limit };
         return search(request, { signal, asOf: asOfHeader(asOf) });
       }}
-      empty="No path or key name that you may see matches."
+      empty={`No path or key name that you may see matches${prefix ? ` in ${prefix}` : ""}.`}
       columns={{
         Secret: (match) => (
           <>

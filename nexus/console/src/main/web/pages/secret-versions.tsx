@@ -7,6 +7,7 @@ import { Table } from "../components/tables";
 import { Identity, RowButton, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { expiry, invalidity } from "../lib/validity";
+import { ConflictNotice, useConflict } from "./secret-conflict";
 import { type SecretDialogProps, type SecretProps, saved } from "./secret-context";
 import { DeleteVersion, UndeleteVersion } from "./secret-delete";
 import { DiffDialog } from "./secret-diff";
@@ -66,14 +67,18 @@ export function Versions(props: SecretProps & { shown: number; onSelect(version:
   );
 }
 
-function Rollback({ details, version, onChanged, onClose }: SecretDialogProps & { version: number }) {
-  const { path, currentVersion } = details;
-  const run = async () => onChanged(saved(await api.write(path, await api.read(path, version), currentVersion)));
+function Rollback(props: SecretDialogProps & { version: number }) {
+  const { details, version, onChanged, onClose } = props;
+  const { path } = details;
+  const conflict = useConflict(props);
+  const run = async () =>
+    onChanged(saved(await conflict.write(async (cas) => api.write(path, await api.read(path, version), cas))));
   return (
     <ActionDialog title={`Roll back to version ${version}?`} submit="Roll back" run={run} onClose={onClose}>
       <p>This writes its values as a new version. They are not shown, but the audit log records that you read them.</p>
       <RollbackExposure path={path} version={version} />
       <ConfirmManagedKeys keys={details.managedKeys} />
+      <ConflictNotice conflict={conflict} />
     </ActionDialog>
   );
 }

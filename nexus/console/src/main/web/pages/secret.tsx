@@ -1,9 +1,9 @@
 import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
 import { AsOfBanner, AsOfPicker } from "../components/as-of";
-import { focusHeading, Heading } from "../components/layout";
+import { Heading } from "../components/layout";
 import { PathTabs } from "../components/path-tabs";
-import { Loaded, Notice } from "../components/states";
+import { announceOutcome, LastLoaded, Notice, type Outcome } from "../components/states";
 import { api } from "../lib/api";
 import { type Capabilities, loadCapabilities, useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
@@ -15,14 +15,13 @@ import { CompareSecret } from "./compare";
 import { OpenIncident } from "./incident-open";
 import { RuleDialog } from "./rotation-rule";
 import { WhoCan } from "./secret-access";
-import type { Outcome, SecretDialogProps, SecretProps } from "./secret-context";
+import type { SecretDialogProps, SecretProps } from "./secret-context";
 import { DeleteSecret, lastDeleted, UndeleteSecret } from "./secret-delete";
 import { ExposureBanner, useExposure } from "./secret-exposure";
 import { ImportDialog } from "./secret-keys";
 import { Metadata } from "./secret-metadata";
 import { MoveDialog } from "./secret-move";
 import { Readers } from "./secret-readers";
-import { SecretRenewal } from "./secret-renewal";
 import { SecretRotation } from "./secret-rotation";
 import { SecretValues } from "./secret-values";
 import { Versions } from "./secret-versions";
@@ -71,46 +70,48 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
     ]);
     return { details, capabilities: asOf ? readOnly(capabilities) : capabilities };
   });
-  const exposure = useExposure(path, Boolean(load.data) && !asOf, load.data?.details);
+  const exposure = useExposure(path, Boolean(load.last) && !asOf, load.last?.details);
   const [selected, setSelected] = useState(0);
-  const [outcome, setOutcome] = useState<Outcome>();
-  const onChanged = (changed: Outcome) => {
-    setOutcome(changed);
+  const onChanged = (outcome: Outcome) => {
+    announceOutcome(outcome);
     setSelected(0);
     load.reload();
-    focusHeading();
   };
   return (
-    <>
-      {outcome && (
-        <Notice tone={outcome.warnings?.length ? "warning" : "good"} title={outcome.title}>
-          {outcome.warnings?.join(" ")}
-        </Notice>
-      )}
-      <Loaded load={load}>
-        {({ details, capabilities }) => {
-          const secret: SecretProps = { details, capabilities, asOf, onChanged, reload: load.reload };
-          const version = selected || details.currentVersion;
-          const invalid = invalidity(details.attributes, asOf);
-          return (
-            <>
-              {exposure && <ExposureBanner {...exposure} />}
-              {invalid && <Notice tone="warning" title={`This secret is ${invalid}`} />}
-              {details.currentVersion === 0 && <NoCurrentVersion {...secret} />}
-              <Actions {...secret} />
-              <div class="columns">
-                {invalid ? <SecretRenewal {...secret} /> : <SecretValues {...secret} version={version} />}
-                <Metadata {...secret} />
-              </div>
-              {details.rotation && <SecretRotation {...secret} rotation={details.rotation} />}
-              <Versions {...secret} shown={version} onSelect={setSelected} />
-              {exposure && <Readers {...exposure} />}
-              {seesAudit && asOf && <WhoCan path={path} asOf={asOf} />}
-            </>
-          );
-        }}
-      </Loaded>
-    </>
+    <LastLoaded load={load}>
+      {({ details, capabilities }) => {
+        const secret: SecretProps = {
+          details,
+          capabilities,
+          asOf,
+          onChanged,
+          reload: load.reload,
+          isReloading: load.loading,
+        };
+        const version = selected || details.currentVersion;
+        const invalid = invalidity(details.attributes, asOf);
+        return (
+          <>
+            {exposure && <ExposureBanner {...exposure} />}
+            {invalid && <Notice tone="warning" title={`This secret is ${invalid}`} />}
+            {details.currentVersion === 0 && <NoCurrentVersion {...secret} />}
+            <Actions {...secret} />
+            <div class="columns">
+              <SecretValues {...secret} version={version} isInvalid={Boolean(invalid)} />
+              <Metadata {...secret} />
+            </div>
+            {details.rotation && <SecretRotation {...secret} rotation={details.rotation} />}
+            <Versions
+              {...secret}
+              shown={version}
+              onSelect={(chosen) => setSelected(chosen === details.currentVersion ? 0 : chosen)}
+            />
+            {exposure && <Readers {...exposure} />}
+            {seesAudit && asOf && <WhoCan path={path} asOf={asOf} />}
+          </>
+        );
+      }}
+    </LastLoaded>
   );
 }
 
@@ -133,13 +134,17 @@ function Actions(secret: SecretProps) {
         RuleDialog,
         isLive && may("secret terms") && !secret.details.rotation && secret.details.attributes?.type !== "workload",
       ],
-      ["Compare and promote", CompareSecret, isLive && may("secret put") && !secret.details.path.endsWith("/")],
+      [
+        "Compare and promote",
+        CompareSecret,
+        isLive && !secret.asOf && may("secret get") && !secret.details.path.endsWith("/"),
+      ],
       ["Move", MoveDialog, isLive && may("secret get") && may("secret delete")],
       ["Delete", DeleteSecret, secret.details.versions.some(({ state }) => state === "live") && may("secret delete")],
       ["Undelete", UndeleteSecret, !isLive && may("secret undelete") && lastDeleted(secret.details).length > 0],
     ] as const
   ).filter(([, , isOffered]) => isOffered);
-  return offered.length === 0 ? null : (
+  return offered.length === 0 && !open ? null : (
     <div class="row">
       {offered.map(([label, Dialog]) => (
         <button

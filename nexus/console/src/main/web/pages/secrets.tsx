@@ -7,7 +7,7 @@ import { Notice } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Labels, SecretLink, Time } from "../components/values";
 import { api } from "../lib/api";
-import { loadCapabilities, useCaller } from "../lib/caller";
+import { loadFolderCapabilities, useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { href, type Params, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
@@ -30,7 +30,7 @@ export function SecretsPage({ route }: { route: Route }) {
   const mayCreate = useLoad(
     params.prefix,
     async (signal) =>
-      (!params.prefix && !hasRole) || (await loadCapabilities(`${params.prefix}new`, signal)).may("secret put"),
+      (!params.prefix && !hasRole) || (await loadFolderCapabilities(params.prefix, signal)).may("secret put"),
   ).data;
   return (
     <>

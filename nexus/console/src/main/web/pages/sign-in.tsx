@@ -1,7 +1,7 @@
 import { Form, Input } from "../components/forms";
 import { Heading } from "../components/layout";
-import { Failure } from "../components/states";
-import { useAction } from "../lib/load";
+import { Failure, Loading } from "../components/states";
+import { useAction } from "../lib/action";
 import { type Params, useRoute } from "../lib/route";
 import { type Choice, type Config, recentChoices, SIGN_IN_PAGE, startLogin } from "../lib/session";
 
@@ -20,6 +20,7 @@ export function SignInPage({ config, error }: { config: Config; error?: unknown 
     <main class="entry panel">
       <Heading title="Sign in to SPIKE" />
       <Failure error={action.error ?? error} />
+      {action.busy && <Loading>Contacting the identity provider…</Loading>}
       {config.login === "link" ? (
         <p>
           Run <code>spike ui</code> and open the link that it prints.

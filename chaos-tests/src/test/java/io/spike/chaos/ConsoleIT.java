@@ -11,20 +11,30 @@ import io.spike.testkit.process.Spike;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the console's browser tests on their own cluster, which the last one seals. Screenshots go to nexus/console/target/screenshots. */
+/** Runs the console's browser tests on their own cluster. Screenshots go to nexus/console/target/screenshots. */
 @Tag("clients")
 class ConsoleIT {
 
   @Test
   @Timeout(900)
   void dailyWorkAndLeakInvestigationWorkInChromium(@TempDir Path home) throws Exception {
+    run(home, Map.of(), "preact", "dotenv", "undo", "daily-work", "incidents", "access", "investigation", "dialogs");
+  }
+
+  @Test
+  @Tag("nightly")
+  @Timeout(2400)
+  void everyDialogHandlesEveryConditionAndRole(@TempDir Path home) throws Exception {
+    run(home, Map.of("CONSOLE_TEST_ALL_DIALOGS", "true"), "dialogs");
+  }
+
+  private static void run(Path home, Map<String, String> options, String... tests) throws Exception {
     Path console = Spike.root().resolve("nexus/console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");
@@ -42,13 +52,14 @@ class ConsoleIT {
       int port = ports.next();
       ProcessBuilder test = Spike.command().directory(console.toFile()).redirectErrorStream(true);
       test.environment().putAll(variables);
+      test.environment().putAll(options);
       test.environment().putAll(Map.of("NODE_EXTRA_CA_CERTS", String.valueOf(variables.get("VAULT_CACERT")),
           "CONSOLE_TEST_LAUNCHER", Spike.root().resolve("spike").toString(), "CONSOLE_TEST_DATA",
           cluster.directory().toString(), "CONSOLE_TEST_PROVIDER", "http://127.0.0.1:" + port,
           "CONSOLE_TEST_SCREENSHOTS", console.resolve("target/screenshots").toString()));
       try (ExternalServer _ = ExternalServer.start(home, port, "node", "provider.cjs", Integer.toString(port),
           variables.get("VAULT_ADDR") + "/ui/")) {
-        for (String name : List.of("preact", "dotenv", "undo", "daily-work", "incidents", "access", "investigation")) {
+        for (String name : tests) {
           Process node = test.command("node", "--test-reporter=spec", "src/test/web/" + name + ".test.mjs").start();
           String output = new String(node.getInputStream().readAllBytes(), UTF_8);
           System.out.println(output);

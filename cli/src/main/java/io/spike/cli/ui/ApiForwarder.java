@@ -20,6 +20,7 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
+import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.console.ConsoleSite.Response;
@@ -78,7 +79,10 @@ final class ApiForwarder {
       if (body.length > Limits.MAX_BODY_BYTES)
         return failure(ErrorCode.API_BAD_REQUEST, "the request is larger than " + Limits.MAX_BODY_BYTES + " bytes");
       String asOf = exchange.getRequestHeaders().getFirst(Headers.AS_OF);
-      return call(client.with(client.options().withAsOf(asOf == null ? null : AsOf.parse(asOf))), endpoint, body);
+      CallOptions options = client.options().withAsOf(asOf == null ? null : AsOf.parse(asOf));
+      // The console repeats a write whose response was lost with the same ID.
+      String requestId = exchange.getRequestHeaders().getFirst(Headers.REQUEST_ID);
+      return call(client.with(requestId == null ? options : options.withRequestId(requestId)), endpoint, body);
     } catch (BadMessageException | IllegalArgumentException e) {
       return failure(ErrorCode.API_BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (SpikeException e) {
