@@ -59,7 +59,8 @@ class ShellTranscriptTest {
   @Test
   void blockThatCannotRunNeedsMark() {
     assertThatThrownBy(() -> ShellTranscript.parse("```sh\nhelm list\n```\n")).hasMessageContaining("helm list");
-    assertThat(ShellTranscript.parse("<!-- Not run by the tests: needs Helm. -->\n\n```console\n$ helm list\n```\n").steps())
+    assertThat(
+        ShellTranscript.parse("<!-- Not run by the tests: needs Helm. -->\n\n```console\n$ helm list\n```\n").steps())
         .isEmpty();
   }
 
