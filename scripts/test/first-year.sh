@@ -51,6 +51,12 @@ has_problem() { [[ $(kim 'spike status --check' || true) == *" $1: "* ]]; }
 run_timer_now() { on "$host" systemctl start spike-check 2> /dev/null || true; }
 messages() { on laptop cat messages; }
 logs_in() { on laptop env "PGPASSWORD=$2" psql -h laptop.example.org -U "$1" shop -Atc 'select 1'; }
+start_controller() {
+  follow guides/rotation.md 'Deploy the controller'
+  [ ${#commands[@]} = 2 ] || fail "the controller takes ${#commands[@]} commands"
+  echo 'targets: {db: {kind: postgresql, url: "jdbc:postgresql://laptop.example.org/shop", admin: shop/admin, secrets: {shop/db: [shop_a, shop_b]}}}' |
+    with_input=yes kim 'sudo tee /etc/spike/targets.yaml'
+}
 rotates() {
   expect 0 rotated kim 'spike secret rotate shop/db'
   logs_in "$(kim 'spike secret get shop/db username')" "$(kim 'spike secret get shop/db password')"
@@ -89,11 +95,8 @@ eventually on laptop pg_isready
 on laptop runuser -u postgres -- createdb shop
 sed -n '/^```sql/,/^```/{/^```$/q;/^```/d;p}' "$root/docs/guides/rotation-databases.md" | sed "s/'[.][.][.]'/'first-password'/" |
   with_input=yes on laptop runuser -u postgres -- psql -q -v ON_ERROR_STOP=1 shop
-follow guides/rotation.md 'Deploy the controller'
-[ ${#commands[@]} = 2 ] || fail "the controller takes ${#commands[@]} commands"
-kim 'echo "targets: {db: {kind: postgresql, url: \"jdbc:postgresql://laptop.example.org/shop\", admin: shop/admin, secrets: {shop/db: [shop_a, shop_b]}}}" |
-  sudo tee /etc/spike/targets.yaml
-  spike secret put shop/admin username=rotator password=first-password && spike secret patch shop/db username=shop_a &&
+start_controller
+kim 'spike secret put shop/admin username=rotator password=first-password && spike secret patch shop/db username=shop_a &&
   spike secret rotation set shop/db --target db --every 30d'
 logs_in shop_a first-password
 rotates
@@ -203,9 +206,14 @@ read_manual operations/holders.md Restore
 expect 6 bob-shard.asc kim "${commands[0]}"
 kim 'cp spike-cluster/holders/* .'
 for holder in alice bob; do as_holder $holder "${commands[1]}"; done
-expect 0 'The holders are approved' kim_confirms "${commands[2]}"
+# The rotation rule waits, because the old cluster may still own the password.
+expect 10 'The holders are approved' kim_confirms "${commands[2]}"
 [ "$(kim 'spike secret get year/step value')" = $step ] || fail 'the restore lost the last write'
 logs_in "$(kim 'spike secret get shop/db username')" "$(kim 'spike secret get shop/db password')"
+start_controller
+expect 0 '' kim 'spike secret rotation resume'
+rotates
+eventually kim 'spike status --check'
 expect 0 'Problems  none' kim 'spike init finish'
 completed
 
