@@ -104,7 +104,7 @@ expect 0 revoked kim 'spike secret rotate shop/db --revoke'
 expect 2 'password authentication failed' logs_in shop_a first-password
 completed
 
-section 'A certificate comes due, and the chat hears of it once'
+section 'A certificate comes due, and each change is sent to the webhook once'
 on laptop touch messages
 on laptop systemd-run -q --unit chat --working-directory /root python3 -c '
 import re, socket
@@ -126,12 +126,16 @@ on a sh -ec 'mkdir /run/systemd/system/spike-check.timer.d; printf "[Timer]\nOnA
   systemctl daemon-reload; systemctl restart spike-check.timer'
 eventually on laptop grep secrets-expiring messages
 run_timer_now
+kim 'spike secret put shop/stripe key=old --renew-by 2020-01-01'
+eventually kim 'spike status | grep "renewal: 2"'
+run_timer_now
+kim 'spike secret put shop/stripe key=new'
 store_certificate 0 90
 eventually kim 'spike status --check'
 run_timer_now
 run_timer_now
 messages | jq -r .text
-[ "$(messages | jq -r '.text | split("\n")[1]' | xargs)" = 'Problems 1 Problems none' ] || fail 'the chat did not get one message for each change'
+[ "$(messages | jq -r '.text | split("\n")[1]' | xargs)" = 'Problems 1 Problems 1 Problems none' ] || fail 'the webhook did not get one message for each change'
 completed
 
 section 'The servers crash'

@@ -170,6 +170,12 @@ class InitTest {
   }
 
   @Test
+  void newSealerIsInstalledAgain() {
+    run(ONE_HOST);
+    assertThat(run("init --sealer key-file")).contains("sudo spike init install").doesNotContain("up to date");
+  }
+
+  @Test
   void missingControllerFilesComeWithNewServerCertificates() throws Exception {
     run(ONE_HOST);
     Path host = home.resolve("spike-cluster/hosts/a.test");

@@ -9,6 +9,7 @@ import io.spike.cli.backup.HolderFiles;
 import io.spike.cli.command.Console;
 import io.spike.cli.init.directory.SetupDirectory;
 import io.spike.cli.init.spec.BackupLocation;
+import io.spike.cli.init.spec.Companion;
 import io.spike.cli.io.PrivateFiles;
 import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.CommandException;
@@ -129,6 +130,8 @@ public final class KitRestore implements AutoCloseable {
       if (exitCode != ExitCode.OK || hasFlag("--dry-run"))
         throw new CommandException(exitCode == ExitCode.OK ? ExitCode.NOT_READY : exitCode,
             "the restore is not complete; see above.");
+      cluster.console().notice("if the old hosts had them, start spike-rotator again, and put back "
+          + Companion.TARGETS_FILE + " and /etc/spike/notify");
     } finally {
       Arrays.fill(input, (byte) 0);
     }

@@ -68,7 +68,7 @@ public final class SetupWriter {
     }
     List<Host> changed = new ArrayList<>();
     for (Host host : spec.hosts()) {
-      if (writeHost(host, renew))
+      if (writeHost(host, renew) || (before != null && !before.sealer().equals(spec.sealer())))
         changed.add(host);
     }
     return new Changes(changed, clients.update(renew));

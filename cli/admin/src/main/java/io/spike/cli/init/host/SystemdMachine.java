@@ -83,8 +83,8 @@ public record SystemdMachine(Console console, Duration timeout) implements Machi
     Ownership.publish(dropIns);
     PrivateFiles.write(dropIns.resolve("20-init.conf"), dropIn(server, files.spec().backup()).getBytes(UTF_8),
         Ownership::publish);
-    Programs.require("systemctl", "daemon-reload");
     Programs.require("systemctl", "enable", "--no-reload", server.service());
+    Programs.require("systemctl", "daemon-reload");
     boolean wasRunning = mayBeRunning(server);
     // Whoever installs one host after another must not take down the next before this one serves again.
     Path readinessDue = Path.of("/run", server.service() + ".readiness-due");
