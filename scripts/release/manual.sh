@@ -10,7 +10,7 @@ to=$(realpath -e "$1")
 name=spike-manual-$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
 timestamp=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
 
-cd "$root/site"
+cd "$root/tools/site"
 npm ci --loglevel=error --ignore-scripts --no-audit --no-fund --prefer-offline
 npm run --silent build
 tar -C target --format=gnu --sort=name --mtime="$timestamp" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX \
