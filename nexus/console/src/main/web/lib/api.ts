@@ -54,6 +54,7 @@ export const api = {
   setRotation: write<"SetRotationRequest", "RotationResponse">("/v1/secrets/rotation"),
   copies: post<"ReadMetadataRequest", "RotationCopiesResponse">("/v1/secrets/rotation?action=copies"),
   impact: post<"ReadMetadataRequest", "RevocationImpactResponse">("/v1/secrets/rotation?action=impact"),
+  rotationPlan: post<"RotationPlanRequest", "RotationPlanResponse">("/v1/secrets/rotation?action=plan"),
   rotate: write<"RotateSecretRequest", "RotationResponse">("/v1/secrets/rotation?action=rotate"),
   holders: post<"ReadMetadataRequest", "RotationHoldersResponse">("/v1/secrets/rotation?action=holders"),
   rotations: post<"ListRotationsRequest", "ListRotationsResponse">("/v1/secrets/rotation?action=list"),

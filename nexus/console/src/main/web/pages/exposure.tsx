@@ -71,7 +71,7 @@ function RotateUses({ uses, reload }: { uses: Use[]; reload(): void }) {
   const warning = exposed.some((use) => use.incident && use.actor)
     ? "Some of these are items of an incident. End its subject's access first, or it can read the new values."
     : undefined;
-  return <RotateExposed exposed={exposed} warning={warning} reload={reload} />;
+  return <RotateExposed uses={exposed} warning={warning} reload={reload} />;
 }
 
 /** What a report has besides its secrets. */

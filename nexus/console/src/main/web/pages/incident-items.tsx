@@ -5,7 +5,6 @@ import { RowButton } from "../components/values";
 import { useCaller } from "../lib/caller";
 import { type Checklist, checklistOf, labelOf, rowsOf } from "../lib/checklist";
 import { type Item, isSecret, isUnresolved, type Scan } from "../lib/incidents";
-import type { ExposedSecret } from "../lib/rotation-plan";
 import { number } from "../lib/text";
 import { BlockCertificate, BlockLogins } from "./incident-block";
 import { MarkDialog } from "./incident-mark";
@@ -19,15 +18,6 @@ function nextStep({ access, replacements, reviews }: Checklist): string {
   if (replacements.some(({ state }) => state === "exposed")) return "Replace the exposed credentials.";
   if (replacements.some(({ state }) => state === "replaced")) return "Revoke the old values, then confirm.";
   return [...replacements, ...reviews].some(isUnresolved) ? "Review what is left." : "Close the incident.";
-}
-
-function exposedSecrets(items: Item[]): ExposedSecret[] {
-  return items
-    .filter((item) => isSecret(item) && item.state === "exposed")
-    .map(({ name, version = 0, keys }) => ({
-      path: name,
-      carried: keys?.length ? { version, keys, keyCount: keys.length, assumed: false } : undefined,
-    }));
 }
 
 /** The selections of `spike incident resolve`, by their labels. */
@@ -119,7 +109,9 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
       </ChecklistSection>
       <ChecklistSection title="Credentials to replace" rows={checklist.replacements} {...shared}>
         <RotateExposed
-          exposed={exposedSecrets(scan.items)}
+          items={[...scan.items.filter(isSecret), ...(scan.credentials ?? [])].filter(
+            ({ state }) => state === "exposed",
+          )}
           warning={access && `A new value that the subject reads is exposed again. Resolve these first: ${access}.`}
           reload={reload}
         />

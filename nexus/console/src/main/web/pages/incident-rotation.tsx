@@ -4,40 +4,45 @@ import { Badge, Panel } from "../components/layout";
 import { announceOutcome, Failure, Loading, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { SecretLink } from "../components/values";
-import { forEachConcurrently, Stopped, type Work } from "../lib/action";
+import { Stopped, type Work } from "../lib/action";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { isOutcomeUnknown } from "../lib/http";
 import { useLoad } from "../lib/load";
 import { leftUndone, needsAttention, rotate } from "../lib/rotation";
-import { describeStep, type ExposedSecret, type PlannedRotation, planRotation, takeOver } from "../lib/rotation-plan";
 import type { Params } from "../lib/route";
 import { count } from "../lib/text";
 import { RotationState } from "./rotation-status";
 
 const CONCURRENCY = 4;
 
-function PlanDialog(props: { uses: ExposedSecret[]; warning?: string; reload(): void; onClose(): void }) {
-  const { data: plan } = useLoad("plan", async (signal) => {
-    const planned: PlannedRotation[] = [];
-    await forEachConcurrently(
-      [...new Set(props.uses.map((use) => use.path))],
-      async (path) => {
-        const uses = props.uses.filter((use) => use.path === path);
-        planned.push(await planRotation(path, uses, signal));
-      },
-      CONCURRENCY,
-      signal,
-    );
-    return planned
-      .map((step) => ({ ...step, detail: describeStep(step, planned) }))
-      .sort((a, b) => Number(b.rotates) - Number(a.rotates) || a.path.localeCompare(b.path));
+type Step = Schema["RotationPlanStep"];
+type Props = Pick<Schema["RotationPlanRequest"], "uses" | "items"> & { warning?: string; reload(): void };
+
+/** Makes the caller the author of the derived keys that the plan has shown. */
+async function takeOver({ path, rule, takeover }: Step): Promise<void> {
+  if (!takeover) return;
+  const { rotation } = await api.metadata({ path });
+  if (JSON.stringify(rotation?.rule) !== JSON.stringify(rule)) throw new Error("its rule has changed since the plan");
+  await api.setRotation({ path, rule: takeover });
+}
+
+export function RotationDialog({ uses, items, ...props }: Props & { onClose(): void }) {
+  const { data: plan, error } = useLoad("plan", async (signal) => {
+    const planned: Step[] = [];
+    let after: string | undefined;
+    do {
+      const page = await api.rotationPlan({ uses, items, after }, { signal });
+      planned.push(...page.steps);
+      after = page.next;
+    } while (after);
+    return planned.sort((a, b) => Number(!a.rule) - Number(!b.rule));
   });
-  const steps = plan?.filter((each) => each.rotates) ?? [];
+  const steps = plan?.filter((each) => each.rule) ?? [];
   const run = async (_: Params, work: Work) => {
     const problems: string[] = [];
     let rotated = 0;
-    const carryOut = async (step: PlannedRotation) => {
+    const carryOut = async (step: Step) => {
       const { path } = step;
       await takeOver(step).catch((error: Error) =>
         problems.push(`Derived keys not taken over: ${path}: ${error.message}`),
@@ -86,40 +91,36 @@ function PlanDialog(props: { uses: ExposedSecret[]; warning?: string; reload(): 
             empty=""
             columns={{
               Secret: ({ path }) => <SecretLink path={path} />,
-              Action: ({ rotates }) => (rotates ? <Badge tone="warning">rotate</Badge> : <Badge>skip</Badge>),
+              Action: ({ rule }) => (rule ? <Badge tone="warning">rotate</Badge> : <Badge>skip</Badge>),
               Detail: ({ detail }) => detail,
             }}
           />
+          {plan.some((step) => step.unmanaged) && (
+            <p class="muted">Without a rule, replace a key at its provider or database, and then store the new one.</p>
+          )}
         </>
       ) : (
-        <Loading>Reading the rotation rules…</Loading>
+        !error && <Loading>Reading the rotation rules…</Loading>
       )}
+      <Failure error={error} />
     </ActionDialog>
   );
 }
 
 /** Rotates the secrets whose rule changes an exposed key. */
-export function RotateExposed({
-  exposed,
-  warning,
-  reload,
-}: {
-  exposed: ExposedSecret[];
-  warning?: string;
-  reload(): void;
-}) {
+export function RotateExposed(props: Props) {
   const { isAdministrator } = useCaller();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      {isAdministrator && exposed.length > 0 && (
+      {isAdministrator && Boolean(props.uses?.length || props.items?.length) && (
         <div class="row">
           <button type="button" onClick={() => setOpen(true)}>
             Rotate exposed secrets
           </button>
         </div>
       )}
-      {isOpen && <PlanDialog uses={exposed} warning={warning} reload={reload} onClose={() => setOpen(false)} />}
+      {isOpen && <RotationDialog {...props} onClose={() => setOpen(false)} />}
     </>
   );
 }

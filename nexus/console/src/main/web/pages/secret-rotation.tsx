@@ -5,11 +5,10 @@ import { Facts, Panel } from "../components/layout";
 import { Notice } from "../components/states";
 import { Time } from "../components/values";
 import type { Work } from "../lib/action";
-import type { Schema } from "../lib/api";
+import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { leftUndone, rotate } from "../lib/rotation";
-import { describeImpact, findImpact } from "../lib/rotation-plan";
 import type { Params } from "../lib/route";
 import { sentence } from "../lib/text";
 import { duration } from "../lib/time";
@@ -17,11 +16,12 @@ import { Copies, Credentials, DerivedKeys, Holders, LoginTest, RotationState } f
 import type { SecretProps } from "./secret-context";
 
 function RevocationWarnings({ rotation }: { rotation: Schema["Rotation"] }) {
-  const { data } = useLoad(rotation.path, (signal) => findImpact(rotation, signal));
+  const { data, error } = useLoad(rotation.path, (signal) => api.impact({ path: rotation.path }, { signal }));
+  if (error) return <p>Its copies and derived keys could not be checked: {(error as Error).message}.</p>;
   if (!data) return <p>Searching for copies of the credential…</p>;
   return (
     <>
-      {describeImpact(data, false).map((phrase) => (
+      {data.effects?.map((phrase) => (
         <p key={phrase}>Invalidating the credential {phrase}.</p>
       ))}
     </>

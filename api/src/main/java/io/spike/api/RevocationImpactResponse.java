@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param syncedPaths the rule's secrets that are copied to Kubernetes, where the pods that hold them are unknown
  * @param incomplete why there may be more copies; empty if every secret was searched
  * @param err null on success
+ * @param effects all of this, as phrases whose subject is the revocation
  */
 @Json
 public record RevocationImpactResponse(List<RotationCopiesResponse.UnmanagedCopy> copies, List<StalledKey> stalledKeys,
-    List<String> syncedPaths, @OmitEmpty String incomplete, @Nullable ErrorCode err) {
+    List<String> syncedPaths, @OmitEmpty String incomplete, @Nullable ErrorCode err, @OmitEmpty List<String> effects) {
+
+  public RevocationImpactResponse(List<RotationCopiesResponse.UnmanagedCopy> copies, List<StalledKey> stalledKeys,
+      List<String> syncedPaths, String incomplete, @Nullable ErrorCode err) {
+    this(copies, stalledKeys, syncedPaths, incomplete, err, List.of());
+  }
 
   /**
    * A derived key that no longer follows rotations.

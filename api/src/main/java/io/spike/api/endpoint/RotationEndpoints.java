@@ -8,6 +8,8 @@ import io.spike.api.RevocationImpactResponse;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
+import io.spike.api.RotationPlanRequest;
+import io.spike.api.RotationPlanResponse;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationResponse;
 import io.spike.api.RotationTestReport;
@@ -73,6 +75,11 @@ public final class RotationEndpoints {
   public static final Endpoint<ReadMetadataRequest, RevocationImpactResponse> REVOCATION_IMPACT = Endpoint
       .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RevocationImpactResponse.class, "secret metadata")
       .withAction("impact");
+
+  /** Plan the rotations of exposed secrets, with what each one breaks. Changes nothing. Needs the metadata permission on each. */
+  public static final Endpoint<RotationPlanRequest, RotationPlanResponse> PLAN_ROTATIONS = Endpoint
+      .read(Routes.SECRETS_ROTATION, RotationPlanRequest.class, RotationPlanResponse.class, "secret names")
+      .withAction("plan");
 
   private RotationEndpoints() {}
 }

@@ -217,7 +217,8 @@ public final class AuditExposureReport extends ClusterVerb {
       boolean isDone = true;
       if (rotation != null && !rotation.isDryRun()) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
-        isDone = rotation.run(client, filter.select(query.run(before), before::fetchUsesOf));
+        isDone = rotation.run(client,
+            DebtRotation.plan(client, filter.select(query.run(before), before::fetchUsesOf), List.of()));
       }
       QueryContext context = contexts.apply(client, new AuditGapCollector());
       List<SecretUse> all = query.run(context);
@@ -228,7 +229,7 @@ public final class AuditExposureReport extends ClusterVerb {
           ? "no secrets match the filters"
           : context.notes.hasOpenIncidents() ? "no current value is known to be exposed" : emptyMessage;
       int exitCode = rotation != null && rotation.isDryRun()
-          ? rotation.printPlan(client, debt, format, empty, context.gaps)
+          ? rotation.printPlan(DebtRotation.plan(client, debt, List.of()), format, empty, context.gaps)
           : print(context.console, format, debt, empty, context.gaps);
       if (debt.size() < all.size())
         context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));

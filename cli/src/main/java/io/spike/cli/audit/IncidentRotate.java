@@ -2,8 +2,7 @@ package io.spike.cli.audit;
 
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
-import io.spike.api.Position;
-import io.spike.api.SecretUse;
+import io.spike.api.RotationPlanStep;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationWaiter;
@@ -12,17 +11,15 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The {@code spike incident rotate} command. */
 final class IncidentRotate extends ClusterVerb {
 
   /** Through these, the subject could read the new values. */
   private static final Set<String> ACCESS = Set.of("login", "svid", "secret-ids", "tokens");
-  private static final Position NO_POSITION = new Position(0, 0);
 
   IncidentRotate() {
     super(/* write= */ true);
@@ -57,36 +54,24 @@ final class IncidentRotate extends ClusterVerb {
       RotatedCopies copies = new RotatedCopies(calls, id, parsed);
       copies.requireValidSelection(scan);
       boolean isDone = true;
+      Stream<RotationPlanStep> plan = DebtRotation.plan(client, List.of(), rows(scan).toList());
       if (rotation.isDryRun()) {
-        rotation.printPlan(client, exposedSecrets(scan), Format.HUMAN, "no secret is exposed", new AuditGapCollector());
+        rotation.printPlan(plan, Format.HUMAN, "no secret is exposed", new AuditGapCollector());
         copies.offer(scan, true);
       } else {
-        isDone = rotation.run(client, exposedSecrets(scan));
+        isDone = rotation.run(client, plan);
         scan = calls.get(id);
         if (copies.offer(scan, false))
           scan = calls.get(id);
         new IncidentPrinter(console, Format.HUMAN).print(scan, false);
       }
-      return isDone && exposedSecrets(scan).isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+      return isDone && rows(scan).noneMatch(row -> row.state() == State.EXPOSED) ? ExitCode.OK : ExitCode.CHANGES;
     };
   }
 
-  /** As rows of the rotation debt, from which rotations are planned. */
-  private static List<SecretUse> exposedSecrets(IncidentCalls.Scan scan) {
-    List<SecretUse> uses = new ArrayList<>();
-    scan.items().stream().filter(item -> item.isSecret() && item.state() == State.EXPOSED)
-        .forEach(item -> uses.add(useOf(item, item.name(), item.version(), item.keys())));
-    // Once the version that the subject read is removed, only its credentials lead to some secrets.
-    scan.response().credentials().stream().filter(row -> row.state() == State.EXPOSED)
-        .forEach(row -> row.places()
-            .forEach(place -> uses.add(useOf(row, place.path(), place.version(), List.of(place.key())))));
-    return uses;
-  }
-
-  private static SecretUse useOf(IncidentItem item, String path, long version, List<String> keys) {
-    return new SecretUse(path, item.actor(), true, false, version, item.count(), Instant.EPOCH, Instant.EPOCH, "",
-        NO_POSITION,
-        SecretUse.State.CURRENT, false,
-        keys.isEmpty() ? null : new SecretUse.Carried(version, keys.size(), keys, false), "");
+  /** Those that lead to secrets. */
+  private static Stream<IncidentItem> rows(IncidentCalls.Scan scan) {
+    return Stream.concat(scan.items().stream().filter(IncidentItem::isSecret),
+        scan.response().credentials().stream().filter(row -> !row.places().isEmpty()));
   }
 }

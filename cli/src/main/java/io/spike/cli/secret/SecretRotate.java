@@ -1,11 +1,14 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.Rotation;
 import io.spike.api.access.EscapedIds;
+import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.api.secret.RevocationImpact;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.RevocationImpact;
+import io.spike.cli.command.RotationText;
 import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -13,6 +16,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import java.util.List;
 
 /** The {@code spike secret rotate} command: has the rotation controller run a secret's rule now. */
@@ -53,7 +57,7 @@ public final class SecretRotate extends ClusterVerb {
     return client -> {
       Rotation rotation = RotationGet.require(client, path);
       if (parsed.has(REVOKE))
-        RevocationImpact.find(client, rotation).warn(console, path, false);
+        RotationText.warnOfRevocation(console, path, findEffects(client, rotation));
       else if (!parsed.has(FORCE))
         requireNoHolders(client, rotation);
       RotateSecretRequest request = new RotateSecretRequest(path, parsed.has(REVOKE),
@@ -63,6 +67,17 @@ public final class SecretRotate extends ClusterVerb {
         console.out().println("OK");
       return exitCode;
     };
+  }
+
+  /** A failure must not prevent the revocation. */
+  private static List<String> findEffects(SpikeClient client, Rotation rotation) {
+    try {
+      return new RevocationImpact(
+          client.call(RotationEndpoints.REVOCATION_IMPACT, new ReadMetadataRequest(rotation.path())), rotation)
+          .describe(false);
+    } catch (SpikeException e) {
+      return List.of("may break more: cannot check its copies and derived keys (" + e.getMessage() + ")");
+    }
   }
 
   /** A second rotation in a row would lock out whoever has not fetched the first one. */

@@ -47,7 +47,7 @@ final class ApiForwarder {
       SecretEndpoints.UNDELETE_VERSIONS, SecretEndpoints.PLAN_UNDO, RotationEndpoints.ROTATE_SECRET,
       RotationEndpoints.ROTATION_HOLDERS,
       RotationEndpoints.LIST_ROTATIONS, RotationEndpoints.SET_ROTATION, RotationEndpoints.ROTATION_COPIES,
-      RotationEndpoints.REVOCATION_IMPACT,
+      RotationEndpoints.REVOCATION_IMPACT, RotationEndpoints.PLAN_ROTATIONS,
       AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS, AuthEndpoints.REVOKE_TOKEN,
       AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, AuthEndpoints.BLOCK_ID, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,

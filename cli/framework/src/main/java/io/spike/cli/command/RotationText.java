@@ -3,6 +3,7 @@ package io.spike.cli.command;
 import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.RotationVerification;
+import io.spike.api.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,11 @@ public final class RotationText {
   public static final String NOT_TESTED = "credentials are not tested or tracked below feature level 6; see 'spike operator upgrade status'";
 
   private RotationText() {}
+
+  /** @param effects phrases whose subject is the revocation */
+  public static void warnOfRevocation(Console console, String path, List<String> effects) {
+    effects.forEach(effect -> console.notice(Printable.line("warning: revoking " + path + " " + effect)));
+  }
 
   public static boolean lacksTests(Rotation rotation) {
     return rotation.verification() == null && !rotation.rule().target().isEmpty();

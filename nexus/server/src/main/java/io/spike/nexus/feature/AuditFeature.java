@@ -17,6 +17,7 @@ import io.spike.nexus.inspect.access.UnusedItemReport;
 import io.spike.nexus.inspect.access.WhoCanReport;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.exposure.RotationHolderReport;
+import io.spike.nexus.inspect.exposure.RotationPlanner;
 import io.spike.nexus.inspect.exposure.UnmanagedCopyReport;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.inspect.query.ChangeReport;
@@ -71,9 +72,10 @@ public final class AuditFeature {
                 new PolicySimulation(trail, rules))));
     routes.addAll(IncidentRoutes.of(incidents));
     MetadataReader metadata = node.newMetadataReader();
-    routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata),
-        new DerivedKeyGrants(reader, rules, metadata),
-        new UnmanagedCopyReport(store, reader, metadata, ValuesJson::forEachScalar)));
+    DerivedKeyGrants grants = new DerivedKeyGrants(reader, rules, metadata);
+    UnmanagedCopyReport copies = new UnmanagedCopyReport(store, reader, metadata, ValuesJson::forEachScalar);
+    routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata), grants, copies,
+        new RotationPlanner(reader, metadata, copies, grants)));
     return routes;
   }
 }

@@ -5,6 +5,7 @@ import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationCopiesResponse.UnmanagedCopy;
 import io.spike.api.SecretType;
 import io.spike.api.secret.PendingPaths;
+import io.spike.api.secret.RevocationImpact;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -26,6 +27,7 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,23 +44,26 @@ public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataRe
     return reader.read(call, view -> findInTenant(call, view, path));
   }
 
-  /** Also searches the other tenants, whose copies cannot be derived but break all the same. */
   public Result<RevocationImpactResponse> findImpact(Call call, String path, DerivedKeyGrants grants) throws Exception {
-    return reader.read(call, view -> {
-      RotationCopiesResponse own = findInTenant(call, view, path);
-      TenantPath at = TenantPath.parse(path);
-      SecretState secret = secretAt(view, at);
-      Set<UnmanagedCopy> copies = new LinkedHashSet<>(own.copies());
-      String incomplete = own.incomplete();
-      if (incomplete.isEmpty()) {
-        incomplete = call.principal().scope().isPresent()
-            ? "only your tenant was searched"
-            : searchOtherTenants(call, view, at, requireCredentials(secret), copies);
-      }
-      return new RevocationImpactResponse(copies.stream().limit(MAX_COPIES).toList(),
-          grants.findStalled(call, view, path, secret),
-          own.syncedPaths(), incomplete, null);
-    });
+    return reader.read(call, view -> findImpact(call, view, path, grants));
+  }
+
+  /** Also searches the other tenants, whose copies cannot be derived but break all the same. */
+  RevocationImpactResponse findImpact(Call call, ReadView view, String path, DerivedKeyGrants grants) throws Failure {
+    RotationCopiesResponse own = findInTenant(call, view, path);
+    TenantPath at = TenantPath.parse(path);
+    SecretState secret = secretAt(view, at);
+    Set<UnmanagedCopy> copies = new LinkedHashSet<>(own.copies());
+    String incomplete = own.incomplete();
+    if (incomplete.isEmpty()) {
+      incomplete = call.principal().scope().isPresent()
+          ? "only your tenant was searched"
+          : searchOtherTenants(call, view, at, requireCredentials(secret), copies);
+    }
+    RevocationImpactResponse found = new RevocationImpactResponse(copies.stream().limit(MAX_COPIES).toList(),
+        grants.findStalled(call, view, path, secret), own.syncedPaths(), incomplete, null);
+    return new RevocationImpactResponse(found.copies(), found.stalledKeys(), found.syncedPaths(), incomplete, null,
+        new RevocationImpact(found, Objects.requireNonNull(secret.rotation(path))).describe(false));
   }
 
   private String searchOtherTenants(Call call, ReadView view, TenantPath source, LiveCredentials credentials,

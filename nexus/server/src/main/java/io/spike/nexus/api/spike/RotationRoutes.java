@@ -11,6 +11,7 @@ import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.nexus.inspect.access.DerivedKeyGrants;
 import io.spike.nexus.inspect.exposure.RotationHolderReport;
+import io.spike.nexus.inspect.exposure.RotationPlanner;
 import io.spike.nexus.inspect.exposure.UnmanagedCopyReport;
 import io.spike.nexus.secret.RotationReports;
 import io.spike.nexus.secret.RotationService;
@@ -52,8 +53,9 @@ public final class RotationRoutes {
   }
 
   public static List<SpikeRoute<?>> of(RotationHolderReport holders, DerivedKeyGrants grants,
-      UnmanagedCopyReport copies) {
+      UnmanagedCopyReport copies, RotationPlanner planner) {
     return List.of(
+        SpikeRoute.route(RotationEndpoints.PLAN_ROTATIONS, planner::plan).authorizedOn(ReservedPaths.SECRETS),
         SpikeRoute.route(RotationEndpoints.ROTATION_HOLDERS, (call, request) -> holders.find(call, request.path()))
             .authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),

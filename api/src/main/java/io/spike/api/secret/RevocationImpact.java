@@ -1,36 +1,23 @@
-package io.spike.cli.command;
+package io.spike.api.secret;
 
-import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RevocationImpactResponse;
 import io.spike.api.RevocationImpactResponse.StalledKey;
 import io.spike.api.Rotation;
 import io.spike.api.RotationVerification;
-import io.spike.api.endpoint.RotationEndpoints;
-import io.spike.api.text.Printable;
-import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Describes what a revocation of one secret breaks. The console's {@code rotation-plan.ts} has the same texts.
+ * Describes what a revocation of one secret breaks.
  *
  * @param derivedError why the controller last failed to update a derived key; empty if it did not
  */
 public record RevocationImpact(RevocationImpactResponse found, String derivedError) {
 
-  /** A failure makes the result incomplete, because it must not prevent the revocation. */
-  public static RevocationImpact find(SpikeClient client, Rotation rotation) {
-    RotationVerification verification = rotation.verification();
-    String derivedError = verification == null ? "" : verification.derivedError();
-    try {
-      return new RevocationImpact(
-          client.call(RotationEndpoints.REVOCATION_IMPACT, new ReadMetadataRequest(rotation.path())), derivedError);
-    } catch (SpikeException e) {
-      return new RevocationImpact(new RevocationImpactResponse(List.of(), List.of(), List.of(),
-          "cannot check its copies and derived keys (" + e.getMessage() + ")", null), derivedError);
-    }
+  public RevocationImpact(RevocationImpactResponse found, Rotation rotation) {
+    this(found, Optional.ofNullable(rotation.verification()).map(RotationVerification::derivedError).orElse(""));
   }
 
   /** The derived keys that follow the rotation once the caller derives them again. */
@@ -65,10 +52,6 @@ public record RevocationImpact(RevocationImpactResponse found, String derivedErr
     if (!found.incomplete().isEmpty())
       phrases.add("may break more: " + found.incomplete());
     return phrases;
-  }
-
-  public void warn(Console console, String path, boolean takesOver) {
-    describe(takesOver).forEach(phrase -> console.notice(Printable.line("warning: revoking " + path + " " + phrase)));
   }
 
   public static String nameOf(StalledKey key) {
