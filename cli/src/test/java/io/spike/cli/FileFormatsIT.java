@@ -3,10 +3,10 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.text.DotenvValue;
 import io.spike.api.text.Template;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
-import io.spike.cli.env.DotenvValue;
 import io.spike.cli.env.FileFormat;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Renderer;

@@ -1,6 +1,7 @@
 package io.spike.nexus.call;
 
 import io.spike.nexus.access.Permissions;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,8 +18,9 @@ public final class AuditDetails {
   private String tenant = "";
   private List<KeptSecret> keptSecrets = List.of();
   private long keptUntil;
+  private final List<KeptSecret> reads = new ArrayList<>();
 
-  /** One secret of an offline copy, with the role or policy that allows reading it. */
+  /** One secret of an offline copy or a plan, with the role or policy that allows reading it. */
   public record KeptSecret(Permissions read, String rule, long version) {}
 
   /**
@@ -29,6 +31,16 @@ public final class AuditDetails {
   public void setOfflineCopy(List<KeptSecret> secrets, long until) {
     keptSecrets = List.copyOf(secrets);
     keptUntil = until;
+  }
+
+  /** Records a read of this secret, besides the call itself. */
+  public void addRead(KeptSecret secret) {
+    reads.add(secret);
+    setNamesDecrypted();
+  }
+
+  public List<KeptSecret> reads() {
+    return reads;
   }
 
   public List<KeptSecret> keptSecrets() {

@@ -13,6 +13,8 @@ import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,17 +110,17 @@ final class RequestContext {
     }
     boolean isServed = response.status() < MIN_ERROR_STATUS;
     AuditDetails details = call == null ? new AuditDetails() : call.audit();
+    Function<AuditDetails.KeptSecret, AccessEvent> asRead = kept -> new AccessEvent(kept.read(),
+        withRule(allowed, kept.rule()), kept.read().access().resource(), id.value(), startTime, "", kept.version(), "",
+        details.keptUntil(), deadline);
     if (isServed && !details.keptSecrets().isEmpty()) {
-      return details.keptSecrets().stream()
-          .map(kept -> new AccessEvent(kept.read(), withRule(allowed, kept.rule()), kept.read().access().resource(),
-              id.value(),
-              startTime, "", kept.version(), "", details.keptUntil(), deadline))
-          .toList();
+      return details.keptSecrets().stream().map(asRead).toList();
     }
-    return List.of(new AccessEvent(permissions,
-        withRule(allowed, rule()), subject(),
-        id.value(), startTime, isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0,
-        details.resultTenant(), 0, deadline));
+    AccessEvent own = new AccessEvent(permissions, withRule(allowed, rule()), subject(), id.value(), startTime,
+        isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0, details.resultTenant(), 0, deadline);
+    return isServed && !details.reads().isEmpty()
+        ? Stream.concat(Stream.of(own), details.reads().stream().map(asRead)).toList()
+        : List.of(own);
   }
 
   private static Caller withRule(Caller caller, String rule) {
