@@ -68,6 +68,14 @@ function unfold(page, section, summary) {
   return panel(page, section).getByText(summary, { exact: true }).click();
 }
 
+/** @param {Page} page @param {string} name */
+async function inspectBothWidths(page, name) {
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 860 });
+    await inspect(page, `${name}-${width}`);
+  }
+}
+
 before(async () => {
   await put(DB, '{"password":"k3Jx9QmZ2pLw0"}');
   await put(COPY, '{"DATABASE_URL":"postgres://shop:p7Vd4RtY8nBq1@db/shop"}');
@@ -281,15 +289,19 @@ test("marking rows as not secret never hides an unselected credential", async ()
   await page.getByLabel("Select items").selectOption("All of kind credential");
   await button(page, "Mark as not secret").click();
   await page.getByText(/SMTP_URL.* has no current value with a name of its own/).waitFor();
-  await button(page, "Close").click();
+  await button(page, "Cancel").click();
   for (const box of await page.locator("tr", { hasText: "site/mail" }).getByRole("checkbox").all()) await box.uncheck();
   await button(page, "Mark as not secret").click();
-  await awaitRow(page, /^All secrets of tenant shop PRICE_ID$/);
-  await awaitRow(page, "Only tenants/shop/site/env MAPS_API_KEY, WIDGET");
-  await inspect(page, "incident-mark");
+  await awaitRow(page, /^all secrets of tenant shop PRICE_ID$/);
+  await awaitRow(page, /^tenants\/ ?shop\/ ?site\/ ?env MAPS_API_KEY, WIDGET$/);
+  await button(page, "Mark").click();
+  await page.locator("[name=reason]:invalid:focus").fill("all in the page's source");
+  await inspectBothWidths(page, "incident-mark");
   await button(page, "Mark").click();
   await awaitTile(page, "Exposed", "2");
   assert.deepEqual(JSON.parse(await call("audit/non-secret-keys?action=get", { tenant: "shop" })).keys, ["PRICE_ID"]);
+  await unfold(page, "Credentials to replace", "3 resolved");
+  await awaitRow(page, /MAPS_API_KEY .* marked as not secret: all in the page's source/);
 
   await put("tenants/shop/site/mail", '{"WIDGET":"mg_5Zk8Ua3JhY6tPo1W"}');
   await button(page, "Scan again").click();
@@ -300,7 +312,38 @@ test("marking rows as not secret never hides an unselected credential", async ()
   await awaitTile(page, "Replaced", "1");
 });
 
-test("a mistyped subject is a gap, shown once the scan has finished", async () => {
+test("settings are folded until one decision resolves them, and a reopened incident says why", async () => {
+  const { page } = admin;
+  await put("tenants/shop/look/brand", '{"company":"Acme Corp","currency":"EUR"}');
+  await put("tenants/shop/look/scale", '{"replicas":"3","THEME":"dark"}');
+  await fillOpening(page, "tenants/shop/look/", "");
+  await button(page, "Open").click();
+  await awaitTile(page, "Exposed", "2");
+  assert.equal(await page.getByRole("row").count(), 0);
+  await unfold(page, "Probably settings", "2 to check");
+  await awaitRow(page, /exposed company/);
+  await inspectBothWidths(page, "incident-settings");
+  await button(page, "Mark all as not secret").click();
+  await awaitRow(page, /brand company$/);
+  await inspectBothWidths(page, "incident-mark-settings");
+  await button(page, "Mark").click();
+  await panel(page, "Probably settings").getByText("2 of 2 resolved").waitFor();
+  await button(page, "Close incident").click();
+  await page.getByLabel("Conclusion").fill("only settings");
+  await button(page.getByRole("dialog"), "Close").click();
+  await panel(page, "Summary").getByText("closed", { exact: true }).waitFor();
+
+  await call("secrets/metadata/write", { path: "tenants/shop/look/brand", secretKeys: ["company"] });
+  await button(page, "Scan again").click();
+  await panel(page, "Summary").getByText("credential company was exposed again").waitFor();
+  await panel(page, "Summary").getByText("only settings").waitFor();
+  await inspectBothWidths(page, "incident-reopened");
+  await link(page, "Incidents").click();
+  await awaitRow(page, /reopened .* Reopened: credential company was exposed again/);
+  await inspectBothWidths(page, "incidents-reopened");
+});
+
+test("a mistyped subject is a gap, shown once the scan has finished, and can be discarded", async () => {
   const { page } = admin;
   // Real scans are too short here to need a second request.
   const next = "0123456789abcdef";
@@ -310,6 +353,13 @@ test("a mistyped subject is a gap, shown once the scan has finished", async () =
   await fillOpening(page, "sso:nobody", "");
   await button(page, "Open").click();
   await page.getByText("No record names the subject: check its spelling").waitFor();
+  await page.unroute(/incidents\?action=get/);
+  await button(page, "Discard incident").click();
+  await page.getByLabel("Reason").fill("meant somebody");
+  await inspectBothWidths(page, "incident-discard");
+  await button(page, "Discard").click();
+  await panel(page, "Summary").getByText("discarded", { exact: true }).waitFor();
+  await inspect(page, "incident-discarded");
 });
 
 test("a block says so if no incident was stored", async () => {

@@ -14,8 +14,9 @@ export function IncidentLinks({ ids }: { ids: string[] }) {
 }
 
 export function IncidentState({ incident }: { incident: Incident }) {
+  if (incident.discarded) return <Badge>discarded</Badge>;
   if (incident.closed) return <Badge tone="good">closed</Badge>;
-  return <Badge tone={incident.exposed > 0 ? "bad" : "warning"}>open</Badge>;
+  return <Badge tone={incident.exposed > 0 ? "bad" : "warning"}>{incident.reopened ? "reopened" : "open"}</Badge>;
 }
 
 export function ItemState({ item: { state, basis } }: { item: Item }) {

@@ -1,10 +1,10 @@
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Select } from "../components/forms";
 import type { Columns } from "../components/tables";
 import { RowButton } from "../components/values";
 import { useCaller } from "../lib/caller";
-import { type Checklist, checklistOf, labelOf, rowsOf } from "../lib/checklist";
-import { type Item, isSecret, isUnresolved, type Scan } from "../lib/incidents";
+import { type Item, isSecret, isUnresolved, labelOf, rowsOf, type Scan } from "../lib/incidents";
 import { number } from "../lib/text";
 import { BlockCertificate, BlockLogins } from "./incident-block";
 import { MarkDialog } from "./incident-mark";
@@ -13,16 +13,22 @@ import { RotateExposed } from "./incident-rotation";
 import { ChecklistSection, itemColumns } from "./incident-section";
 import { RevokeLeakedTokens } from "./incident-tokens";
 
-function nextStep({ access, replacements, reviews }: Checklist): string {
-  if (access.some(isUnresolved)) return "End the access.";
+function unresolvedIn({ sections }: Scan, section: string): Item[] {
+  return sections.find(({ name }) => name === section)?.rows.filter(isUnresolved) ?? [];
+}
+
+function nextStep(scan: Scan): string {
+  const replacements = unresolvedIn(scan, "credentials");
+  if (unresolvedIn(scan, "access").length > 0) return "End the access.";
   if (replacements.some(({ state }) => state === "exposed")) return "Replace the exposed credentials.";
   if (replacements.some(({ state }) => state === "replaced")) return "Revoke the old values, then confirm.";
-  return [...replacements, ...reviews].some(isUnresolved) ? "Review what is left." : "Close the incident.";
+  if (unresolvedIn(scan, "settings").length > 0) return "Check the settings, then mark them.";
+  return rowsOf(scan).some(isUnresolved) ? "Review what is left." : "Close the incident.";
 }
 
 /** The selections of `spike incident resolve`, by their labels. */
 function selections(scan: Scan): Map<string, (item: Item) => boolean> {
-  const unresolved = rowsOf(scan).filter(isUnresolved);
+  const unresolved = rowsOf(scan).filter((item) => isUnresolved(item) && !item.setting);
   const origins = new Set(unresolved.map((item) => item.via));
   const all = new Map<string, (item: Item) => boolean>([["None", () => false]]);
   if (unresolved.some((item) => item.state === "replaced"))
@@ -39,11 +45,11 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
   const [selected, setSelected] = useState(new Set<string>());
   // A decision is about what the dialog shows, even if a later scan arrives meanwhile.
   const [decision, setDecision] = useState<{ scan: Scan; items: Item[] }>();
-  const [marking, setMarking] = useState<typeof decision>();
-  const checklist = checklistOf(scan);
+  const [marking, setMarking] = useState<{ items: Item[]; local?: boolean }>();
   const items = rowsOf(scan).filter(isUnresolved);
   const chosen = items.filter((item) => selected.has(item.id));
-  const access = checklist.access.filter(isUnresolved).map(labelOf).join(", ");
+  const access = unresolvedIn(scan, "access").map(labelOf).join(", ");
+  const settings = unresolvedIn(scan, "settings");
   const groups = selections(scan);
   const toggle = (id: string) =>
     setSelected((before) => {
@@ -75,7 +81,9 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
         value=""
         options={{ "": "Choose…", ...Object.fromEntries([...groups.keys()].map((name) => [name, name])) }}
         onChange={({ currentTarget: { value } }) =>
-          setSelected(new Set(items.filter((item) => groups.get(value)?.(item)).map((item) => item.id)))
+          setSelected(
+            new Set(items.filter((item) => !item.setting && groups.get(value)?.(item)).map((item) => item.id)),
+          )
         }
       />
       <button type="button" disabled={chosen.length === 0} onClick={() => setDecision({ scan, items: chosen })}>
@@ -84,41 +92,59 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
       <button
         type="button"
         disabled={!chosen.some((item) => item.places?.length)}
-        onClick={() => setMarking({ scan, items: chosen })}
+        onClick={() => setMarking({ items: chosen })}
       >
         Mark as not secret
       </button>
     </div>
   );
+  const tools: Record<string, ComponentChildren> = {
+    access: (
+      <>
+        <BlockLogins scan={scan} reload={reload} />
+        <BlockCertificate scan={scan} reload={reload} />
+        {isAdministrator && <RevokeLeakedTokens scan={scan} reload={reload} />}
+      </>
+    ),
+    credentials: (
+      <RotateExposed
+        items={[...scan.items.filter(isSecret), ...(scan.credentials ?? [])].filter(({ state }) => state === "exposed")}
+        warning={access && `A new value that the subject reads is exposed again. Resolve these first: ${access}.`}
+        reload={reload}
+      />
+    ),
+    settings: settings.length > 0 && (
+      <div class="heading">
+        <p>Neither the names nor the values of these rows suggest a credential. Check that none is a weak password.</p>
+        {isAdministrator && (
+          <button type="button" onClick={() => setMarking({ items: settings, local: true })}>
+            Mark all as not secret
+          </button>
+        )}
+      </div>
+    ),
+  };
   const shared = { scan, columns: isAdministrator ? columns : itemColumns(scan) };
   return (
     <div class="stack checklist">
       {isAdministrator && !scan.incident.closed && (
         <div class="heading toolbar">
           <p role="status">
-            <strong>Next:</strong> {nextStep(checklist)}
+            <strong>Next:</strong> {nextStep(scan)}
           </p>
           {items.length > 0 && actions}
         </div>
       )}
       {!isAdministrator && items.length === 0 && <p>Nothing that you may see is left to do.</p>}
-      <ChecklistSection title="Access to end" rows={checklist.access} {...shared}>
-        <BlockLogins scan={scan} reload={reload} />
-        <BlockCertificate scan={scan} reload={reload} />
-        {isAdministrator && <RevokeLeakedTokens scan={scan} reload={reload} />}
-      </ChecklistSection>
-      <ChecklistSection title="Credentials to replace" rows={checklist.replacements} {...shared}>
-        <RotateExposed
-          items={[...scan.items.filter(isSecret), ...(scan.credentials ?? [])].filter(
-            ({ state }) => state === "exposed",
-          )}
-          warning={access && `A new value that the subject reads is exposed again. Resolve these first: ${access}.`}
-          reload={reload}
-        />
-      </ChecklistSection>
-      <ChecklistSection title="Things to review" rows={checklist.reviews} {...shared} />
+      {scan.sections.map((section) => (
+        <ChecklistSection key={section.name} section={section} {...shared}>
+          {tools[section.name]}
+        </ChecklistSection>
+      ))}
       {decision && <ResolveDialog {...decision} reload={reload} onClose={() => setDecision(undefined)} />}
-      {marking && <MarkDialog {...marking} reload={reload} onClose={() => setMarking(undefined)} />}
+      {marking && (
+        <MarkDialog id={scan.incident.id} {...marking} reload={reload} onClose={() => setMarking(undefined)} />
+      )}
     </div>
   );
 }

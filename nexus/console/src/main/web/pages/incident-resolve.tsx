@@ -5,8 +5,7 @@ import { announceOutcome, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import type { Work } from "../lib/action";
 import { api } from "../lib/api";
-import { detailOf } from "../lib/checklist";
-import type { Item, Scan } from "../lib/incidents";
+import { detailOf, type Item, type Scan } from "../lib/incidents";
 import type { Params } from "../lib/route";
 import { count } from "../lib/text";
 

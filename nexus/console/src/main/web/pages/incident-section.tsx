@@ -2,8 +2,7 @@ import type { ComponentChildren } from "preact";
 import { IncidentEvent, ItemName, ItemState } from "../components/incidents";
 import { Panel } from "../components/layout";
 import { type Columns, Table } from "../components/tables";
-import { countRows, detailOf, labelOf } from "../lib/checklist";
-import { type Item, isUnresolved, type Scan } from "../lib/incidents";
+import { detailOf, type Item, isUnresolved, labelOf, type Scan, type Section } from "../lib/incidents";
 import { count, number } from "../lib/text";
 
 const BASES: Record<string, string> = { evidence: "Evidence", confirmed: "Confirmed", accepted: "Accepted" };
@@ -37,26 +36,25 @@ export function itemColumns({ items }: Scan): Columns<Item> {
   };
 }
 
-function Folded({ summary, rows, scan }: { summary: string; rows: Item[]; scan: Scan }) {
+function Folded({ summary, rows, columns }: { summary: string; rows: Item[]; columns: Columns<Item> }) {
   return rows.length === 0 ? null : (
     <details>
       <summary>{summary}</summary>
-      <Table rows={rows} columns={itemColumns(scan)} empty="" />
+      <Table rows={rows} columns={columns} empty="" />
     </details>
   );
 }
 
 /** One kind of work. `columns` are those of the unresolved rows. */
 export function ChecklistSection(props: {
-  title: string;
-  rows: Item[];
+  section: Section;
   scan: Scan;
   columns: Columns<Item>;
   children?: ComponentChildren;
 }) {
-  const { title, rows, scan } = props;
-  if (rows.length === 0) return null;
-  const { resolved, accepted } = countRows(rows);
+  const { name, title, rows, counts } = props.section;
+  const { resolved = 0, accepted = 0 } = counts ?? {};
+  const columns = itemColumns(props.scan);
   const unresolved = rows.filter(isUnresolved);
   const risks = count(accepted, "accepted risk");
   const progress = (
@@ -70,12 +68,16 @@ export function ChecklistSection(props: {
   return (
     <Panel title={title} actions={progress}>
       {props.children}
-      {unresolved.length > 0 && <Table rows={unresolved} columns={props.columns} empty="" />}
-      <Folded summary={risks} rows={rows.filter((row) => row.basis === "accepted")} scan={scan} />
+      {name === "settings" ? (
+        <Folded summary={`${number(unresolved.length)} to check`} rows={unresolved} columns={props.columns} />
+      ) : (
+        unresolved.length > 0 && <Table rows={unresolved} columns={props.columns} empty="" />
+      )}
+      <Folded summary={risks} rows={rows.filter((row) => row.basis === "accepted")} columns={columns} />
       <Folded
         summary={`${number(resolved)} resolved`}
         rows={rows.filter((row) => !isUnresolved(row) && row.basis !== "accepted")}
-        scan={scan}
+        columns={columns}
       />
     </Panel>
   );

@@ -8,7 +8,6 @@ import { Time, wrappable } from "../components/values";
 import { useAction } from "../lib/action";
 import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
-import { countRows, rowsOf } from "../lib/checklist";
 import { download } from "../lib/download";
 import { toReadable } from "../lib/ids";
 import { awaitScan, isUnknownSubject, isUnresolved, type Scan, scanIncident } from "../lib/incidents";
@@ -22,6 +21,7 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
   const load = useLoad(id, (signal) => scanIncident(id, signal));
   const { last: scan, loading, reload } = load;
   const [isClosing, setClosing] = useState(false);
+  const [isDiscarding, setDiscarding] = useState(false);
   const [report, setReport] = useState<{ file: string; closed?: boolean }>();
   const reporting = useAction();
   const downloadReport = async () => {
@@ -36,6 +36,10 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
     await awaitScan(api.closeIncident, { id, reason }).finally(reload);
     announceOutcome({ title: `Closed incident ${id}` });
   };
+  const discard = async ({ reason }: Params) => {
+    await awaitScan(api.discardIncident, { id, reason }).finally(reload);
+    announceOutcome({ title: `Discarded incident ${id}` });
+  };
   const actions = scan && (
     <>
       <button type="button" aria-disabled={loading} aria-busy={loading} onClick={loading ? undefined : reload}>
@@ -44,6 +48,11 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
       <button type="button" aria-disabled={reporting.busy} onClick={() => reporting.run(downloadReport)}>
         {reporting.busy ? "Preparing the report…" : "Download report"}
       </button>
+      {scan.discardable && (
+        <button type="button" onClick={() => setDiscarding(true)}>
+          Discard incident
+        </button>
+      )}
       {isAdministrator && !scan.incident.closed && !scan.items.some(isUnresolved) && (
         <button type="button" class="primary" onClick={() => setClosing(true)}>
           Close incident
@@ -78,26 +87,41 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
           <Input label="Conclusion (optional)" name="reason" />
         </ActionDialog>
       )}
+      {isDiscarding && (
+        <ActionDialog
+          title={`Discard incident ${id}?`}
+          submit="Discard"
+          run={discard}
+          onClose={() => setDiscarding(false)}
+        >
+          <p>
+            No record names its subject. Discarding blocks nobody and resolves nothing. The incident stays in the list
+            and in the log, and reopens if the subject logs in.
+          </p>
+          <Input label="Reason" name="reason" placeholder="such as a misspelled address" required />
+        </ActionDialog>
+      )}
     </>
   );
 }
 
 function Summary({ scan }: { scan: Scan }) {
   const { incident, items } = scan;
-  const counts = countRows(rowsOf(scan));
-  const { since, until, opened, closed } = incident;
+  const { since, until, opened, closed, discarded, lastClosed, reopened, tasks: counts } = incident;
   const gaps = items.filter((item) => item.kind === "gap" && isUnresolved(item));
   return (
     <>
-      <dl class="tiles">
-        <Tile label="Exposed" bad={counts.exposed > 0}>
-          {number(counts.exposed)}
-        </Tile>
-        <Tile label="Replaced">{number(counts.replaced)}</Tile>
-        <Tile label="Unknown">{number(counts.unknown)}</Tile>
-        <Tile label="Resolved">{number(counts.resolved)}</Tile>
-        <Tile label="Accepted risks">{number(counts.accepted)}</Tile>
-      </dl>
+      {counts && !discarded && (
+        <dl class="tiles">
+          <Tile label="Exposed" bad={counts.exposed > 0}>
+            {number(counts.exposed)}
+          </Tile>
+          <Tile label="Replaced">{number(counts.replaced)}</Tile>
+          <Tile label="Unknown">{number(counts.unknown)}</Tile>
+          <Tile label="Resolved">{number(counts.resolved)}</Tile>
+          <Tile label="Accepted risks">{number(counts.accepted)}</Tile>
+        </dl>
+      )}
       <Panel title="Summary" actions={<IncidentState incident={incident} />}>
         <Facts
           facts={{
@@ -105,7 +129,9 @@ function Summary({ scan }: { scan: Scan }) {
             "Since (UTC)": since && <Time value={since} />,
             "Until (UTC)": until && <Time value={until} />,
             Opened: opened && <IncidentEvent event={opened} />,
-            Closed: closed && <IncidentEvent event={closed} />,
+            [discarded ? "Discarded" : "Closed"]: closed && <IncidentEvent event={closed} />,
+            "Closed before": lastClosed && <IncidentEvent event={lastClosed} />,
+            Reopened: reopened && <IncidentEvent event={reopened} />,
           }}
         />
       </Panel>

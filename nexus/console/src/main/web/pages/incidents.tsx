@@ -1,10 +1,9 @@
-import { IncidentLink, IncidentState } from "../components/incidents";
+import { IncidentEvent, IncidentLink, IncidentState } from "../components/incidents";
 import { Heading, Panel } from "../components/layout";
 import { CheckFailure, Gaps, Loaded, Loading } from "../components/states";
 import { type Columns, Table } from "../components/tables";
 import { Time, wrappable } from "../components/values";
 import { api } from "../lib/api";
-import { countsOf } from "../lib/checklist";
 import { toReadable } from "../lib/ids";
 import { awaitScan, type Incident } from "../lib/incidents";
 import { useLoad } from "../lib/load";
@@ -20,13 +19,22 @@ const COLUMNS: Columns<Incident> = {
   Incident: ({ id }) => <IncidentLink id={id} />,
   State: (incident) => <IncidentState incident={incident} />,
   Subject: ({ subject }) => <code>{wrappable(toReadable(subject))}</code>,
-  Exposed: (incident) => number(countsOf(incident).exposed),
-  Replaced: (incident) => number(countsOf(incident).replaced),
-  Unknown: (incident) => number(countsOf(incident).unknown),
-  Resolved: (incident) => number(countsOf(incident).resolved),
-  Accepted: (incident) => number(countsOf(incident).accepted),
+  Exposed: ({ tasks }) => tasks && number(tasks.exposed),
+  Replaced: ({ tasks }) => tasks && number(tasks.replaced),
+  Unknown: ({ tasks }) => tasks && number(tasks.unknown),
+  Resolved: ({ tasks }) => tasks && number(tasks.resolved),
+  Accepted: ({ tasks }) => tasks && number(tasks.accepted),
   "Opened (UTC)": ({ opened }) => opened && <Time value={opened.time} />,
-  Reason: ({ opened }) => <div class="prose">{opened?.reason}</div>,
+  Reason: ({ opened, reopened }) => (
+    <div class="prose">
+      {opened?.reason}
+      {reopened && (
+        <div>
+          <strong>Reopened:</strong> <IncidentEvent event={reopened} />
+        </div>
+      )}
+    </div>
+  ),
 };
 
 function useIncidents() {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param resolved the number of items that evidence or a confirmation has resolved
  * @param accepted the number of accepted risks
  * @param tasks the same counts for the to-do list, which has credentials in place of the items that they cover; null from older nodes
+ * @param discarded whether it was closed as a mistake, because no record names its subject; it then has no items
+ * @param reopened when a scan found that it is open again, and why; null unless it is open and was closed before
+ * @param lastClosed the closing before that
  */
 @Json
 public record Incident(String id, String subject,
@@ -26,10 +29,16 @@ public record Incident(String id, String subject,
         "login", "address", "spiffe-id", "path", "value"}) String subjectType,
     @OmitEmpty @Nullable Instant since, @OmitEmpty @Nullable Instant until, @OmitEmpty @Nullable IncidentEvent opened,
     @OmitEmpty @Nullable IncidentEvent closed, long exposed, long replaced, long unknown, long resolved,
-    @OmitEmpty long accepted, @OmitEmpty @Nullable IncidentCounts tasks) {
+    @OmitEmpty long accepted, @OmitEmpty @Nullable IncidentCounts tasks, @OmitEmpty boolean discarded,
+    @OmitEmpty @Nullable IncidentEvent reopened, @OmitEmpty @Nullable IncidentEvent lastClosed) {
 
   public boolean isOpen() {
     return closed == null;
+  }
+
+  /** {@code open}, {@code closed} or {@code discarded}. */
+  public String describeState() {
+    return isOpen() ? "open" : discarded ? "discarded" : "closed";
   }
 
   public long unresolved() {

@@ -11,15 +11,19 @@ import java.util.stream.Stream;
 /** An incident's to-do list: its credentials, and the items that they do not cover. Immutable. */
 public final class IncidentChecklist {
 
+  /** The name of the section whose rows are folded. */
+  public static final String SETTINGS = "settings";
+
   private static final Set<String> ACCESS_KINDS = Set.of("login", "svid", "secret-ids", "tokens");
 
   private final Map<String, IncidentItem> byId = new LinkedHashMap<>();
   private final List<IncidentItem> access = new ArrayList<>();
   private final List<IncidentItem> replacements = new ArrayList<>();
+  private final List<IncidentItem> settings = new ArrayList<>();
   private final List<IncidentItem> reviews = new ArrayList<>();
 
   /** The rows that need one kind of work. */
-  public record Section(String title, List<IncidentItem> rows) {
+  public record Section(String name, String title, List<IncidentItem> rows) {
 
     public Section {
       rows = List.copyOf(rows);
@@ -45,6 +49,8 @@ public final class IncidentChecklist {
       }
       if (ACCESS_KINDS.contains(item.kind())) {
         access.add(item);
+      } else if (item.setting()) {
+        settings.add(item);
       } else if (item.isCredential() || (item.isSecret() && credentials.isEmpty() && item.places().isEmpty())) {
         // Auditors list secrets instead of credentials.
         replacements.add(item);
@@ -56,12 +62,20 @@ public final class IncidentChecklist {
 
   /** The sections that have rows, in the order in which to work through them. */
   public List<Section> sections() {
-    return Stream.of(new Section("Access to end", access), new Section("Credentials to replace", replacements),
-        new Section("Things to review", reviews)).filter(section -> !section.rows().isEmpty()).toList();
+    return Stream.of(new Section("access", "Access to end", access),
+        new Section("credentials", "Credentials to replace", replacements),
+        new Section(SETTINGS, "Probably settings", settings), new Section("review", "Things to review", reviews))
+        .filter(section -> !section.rows().isEmpty()).toList();
+  }
+
+  /** The sections for a response. */
+  public List<IncidentSection> describe() {
+    return sections().stream().map(each -> new IncidentSection(each.name(), each.title(),
+        each.rows().stream().map(IncidentItem::id).toList(), IncidentCounts.of(each.rows()))).toList();
   }
 
   public List<IncidentItem> rows() {
-    return Stream.of(access, replacements, reviews).flatMap(List::stream).toList();
+    return Stream.of(access, replacements, settings, reviews).flatMap(List::stream).toList();
   }
 
   public IncidentCounts counts() {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param places of a credential, where it is served now; of a secret without a recognized credential, the values to review
  * @param covered whether the response's credentials stand for this item, so that a to-do list omits it
  * @param accessors of exposed {@code tokens}, if revoking just these resolves the item
+ * @param setting whether neither its names nor its values give a sign of a credential, so that a to-do list folds it
  */
 @Json
 public record IncidentItem(String id, String kind, String name, @JsonField(absent = "UNKNOWN") State state,
@@ -39,7 +40,7 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
     @OmitEmpty @JsonField(oneOf = {
         "evidence", "confirmed", "accepted"}) String basis,
     @OmitEmpty @Nullable IncidentEvent resolution, @OmitEmpty List<CredentialPlace> places,
-    @OmitEmpty boolean covered, @OmitEmpty List<String> accessors) {
+    @OmitEmpty boolean covered, @OmitEmpty List<String> accessors, @OmitEmpty boolean setting) {
 
   public static final String EVIDENCE = "evidence";
   public static final String CONFIRMED = "confirmed";
@@ -57,13 +58,18 @@ public record IncidentItem(String id, String kind, String name, @JsonField(absen
       boolean needsForce, String actor, long count, @Nullable Instant first, @Nullable Instant last, long version,
       List<String> keys, String basis, @Nullable IncidentEvent resolution) {
     this(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last, version, keys, basis,
-        resolution, List.of(), false, List.of());
+        resolution, List.of(), false, List.of(), false);
   }
 
   public IncidentItem with(List<CredentialPlace> newPlaces, boolean isCovered) {
     return new IncidentItem(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last,
         version,
-        keys, basis, resolution, newPlaces, isCovered, accessors);
+        keys, basis, resolution, newPlaces, isCovered, accessors, setting);
+  }
+
+  public IncidentItem withSetting(boolean isSetting) {
+    return new IncidentItem(id, kind, name, state, detail, commands, via, needsForce, actor, count, first, last,
+        version, keys, basis, resolution, places, covered, accessors, isSetting);
   }
 
   public boolean isCredential() {

@@ -83,6 +83,43 @@ class IncidentCommandsIT {
   }
 
   @Test
+  void settingsAreMarkedAtOnceAndPasswordNeedsReason() {
+    nexus.run("secret put tenants/fold/brand company=Acme", "secret put tenants/fold/scale replicas=3",
+        "secret put tenants/fold/demo DB_PASS=demo");
+    String id = open("tenants/fold/ --tenant fold");
+    assertThat(nexus.run("incident get " + id).out())
+        .contains("Probably settings: 0 of 2 resolved\n  company, replicas\n", "mark " + id + " --settings");
+
+    nexus.run("incident mark " + id + " --settings --yes");
+    assertThat(nexus.run("audit non-secret-keys fold").out()).doesNotContain("company");
+    Shell.Result refused = nexus.shell().run("incident mark " + id + " DB_PASS --yes");
+    assertThat(refused.exitCode()).isNotZero();
+    assertThat(refused.err()).contains("--reason");
+    nexus.run("incident mark " + id + " DB_PASS --reason published --yes", "incident close " + id + " --reason done");
+
+    nexus.run("secret metadata put tenants/fold/demo --secret-key DB_PASS");
+    assertThat(nexus.run("incident get " + id).out())
+        .containsPattern("Closed by .* at .*: done\nReopened at .*: credential DB_PASS was exposed again");
+    assertThat(nexus.run("incident list").err()).contains("incident " + id + " was reopened at");
+    nexus.run("incident mark " + id + " DB_PASS --reason published --yes", "incident close " + id);
+  }
+
+  @Test
+  void discardedIncidentStaysInListAndReport(@TempDir Path directory) {
+    String opened = nexus.shell().run("incident open anne@example.org").out();
+    String id = opened.split(" ", 3)[1];
+    assertThat(opened).contains("spike incident close " + id + " --discard");
+
+    assertThat(nexus.run("incident close " + id + " --discard --reason misspelled").out()).contains("is discarded.");
+
+    assertThat(nexus.run("incident list --all").out()).containsPattern("discarded +anne@example.org");
+    Path report = directory.resolve("report.html");
+    assertThat(nexus.run("incident report " + id + " -o " + report,
+        "audit verify " + report + " --log-key " + nexus.run("audit key").out().strip()).out())
+        .contains("is discarded", "discarded: misspelled");
+  }
+
+  @Test
   void dryRunStoresNothing() {
     nexus.run("secret put tenants/dry/db password=dry-run-1");
 

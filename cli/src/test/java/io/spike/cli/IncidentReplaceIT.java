@@ -510,7 +510,7 @@ class IncidentReplaceIT {
 
     run("incident mark " + id + " PRICE --dry-run");
     assertThat(run("audit non-secret-keys " + tenant)).doesNotContain("PRICE");
-    run("incident mark " + id + " PRICE T/dev#HOOK --yes");
+    run("incident mark " + id + " PRICE T/dev#HOOK --reason public --yes");
 
     assertThat(run("audit non-secret-keys " + tenant)).contains("PRICE").doesNotContain("HOOK");
     assertThat(nexus.admin.readMetadata(expand("T/dev")).settings().nonSecretKeys()).containsExactly("HOOK");

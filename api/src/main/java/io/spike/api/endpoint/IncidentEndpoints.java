@@ -9,6 +9,8 @@ import io.spike.api.LeakedValueRequest;
 import io.spike.api.LeakedValueResponse;
 import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
+import io.spike.api.MarkPlanRequest;
+import io.spike.api.MarkPlanResponse;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.ReplacementPlanRequest;
@@ -56,6 +58,18 @@ public final class IncidentEndpoints {
       .read(Routes.INCIDENTS, ReplacementPlanRequest.class, ReplacementPlanResponse.class, "incident read")
       .withAction("replacement");
 
+  /** Scan an incident, and list the non-secret marks that some of its rows would need. Stores no reason. */
+  public static final Endpoint<MarkPlanRequest, MarkPlanResponse> PREVIEW_MARKS = Endpoint
+      .read(Routes.INCIDENTS, MarkPlanRequest.class, MarkPlanResponse.class, "incident read")
+      .withAction("preview-marks");
+
+  /**
+   * Record the reason for marking rows as not secret, and get the marks, which the caller then sets. Returns 400 without a
+   * reason if a row looks like a credential. The subject is denied.
+   */
+  public static final Endpoint<MarkPlanRequest, MarkPlanResponse> PLAN_MARKS = Endpoint
+      .write(Routes.INCIDENTS, MarkPlanRequest.class, MarkPlanResponse.class, "incident change").withAction("marks");
+
   /** Resolve items, all or none. Returns 409 if one has changed or needs {@code force}. The subject is denied. */
   public static final Endpoint<ResolveIncidentRequest, EmptyAnswer> RESOLVE_INCIDENT = Endpoint
       .write(Routes.INCIDENTS, ResolveIncidentRequest.class, EmptyAnswer.class, "incident change")
@@ -64,6 +78,13 @@ public final class IncidentEndpoints {
   /** Scan an incident and close it. Returns 409 if an item is not resolved. The subject is denied. */
   public static final Endpoint<IncidentRequest, IncidentResponse> CLOSE_INCIDENT = Endpoint
       .write(Routes.INCIDENTS, IncidentRequest.class, IncidentResponse.class, "incident change").withAction("close");
+
+  /**
+   * Scan an incident, and close it as a mistake, with a reason. Returns 409 if a record names its subject, or records may be
+   * missing. Needs feature level 8.
+   */
+  public static final Endpoint<IncidentRequest, IncidentResponse> DISCARD_INCIDENT = Endpoint
+      .write(Routes.INCIDENTS, IncidentRequest.class, IncidentResponse.class, "incident change").withAction("discard");
 
   /** Scan an incident, and get its signed report. See docs/reference/verify.md. */
   public static final Endpoint<IncidentRequest, IncidentReportResponse> REPORT_INCIDENT = Endpoint

@@ -38,6 +38,10 @@ record IncidentCalls(SpikeClient client, Console console) {
     return scan(after -> client.call(IncidentEndpoints.CLOSE_INCIDENT, new IncidentRequest(id, reason, after)));
   }
 
+  Scan discard(String id, String reason) {
+    return scan(after -> client.call(IncidentEndpoints.DISCARD_INCIDENT, new IncidentRequest(id, reason, after)));
+  }
+
   /** See {@link ReplacementPlanRequest}. */
   List<ReplacementPlan> planReplacement(String id, String credential, String value) {
     return await(

@@ -13,6 +13,8 @@ import io.spike.client.SpikeException;
 /** The {@code spike incident close} command. */
 final class IncidentClose extends ClusterVerb {
 
+  private static final String DISCARD = "--discard";
+
   IncidentClose() {
     super(/* write= */ true);
   }
@@ -21,7 +23,8 @@ final class IncidentClose extends ClusterVerb {
   protected Command declareCommand() {
     return Command.named("close", "<id>", "Scan an incident once more, and close it if all items are resolved.",
         "Otherwise it exits with 5. Serving an exposed value again, or unblocking the login, reopens it.")
-        .with(Flag.value("TEXT", "a conclusion; recorded in the log", IncidentOpen.REASON));
+        .with(Flag.value("TEXT", "a conclusion; recorded in the log", IncidentOpen.REASON))
+        .with(Flag.toggle("close it as a mistake, if no record names its subject; needs --reason", DISCARD));
   }
 
   @Override
@@ -32,14 +35,16 @@ final class IncidentClose extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String id = parsed.arguments(1, 1).getFirst();
+    String reason = parsed.value(IncidentOpen.REASON, "");
+    boolean discards = parsed.has(DISCARD);
     return client -> {
       IncidentCalls calls = new IncidentCalls(client, console);
       try {
-        console.out()
-            .println(IncidentPrinter.headline(calls.close(id, parsed.value(IncidentOpen.REASON, "")).incident()));
+        console.out().println(
+            IncidentPrinter.headline((discards ? calls.discard(id, reason) : calls.close(id, reason)).incident()));
         return ExitCode.OK;
       } catch (SpikeException e) {
-        IncidentCalls.Scan scan = e.kind() == SpikeException.Kind.CONFLICT ? calls.get(id) : null;
+        IncidentCalls.Scan scan = e.kind() == SpikeException.Kind.CONFLICT && !discards ? calls.get(id) : null;
         if (scan == null || scan.incident().unresolved() == 0)
           throw e;
         new IncidentPrinter(console, Format.HUMAN).print(scan, false);

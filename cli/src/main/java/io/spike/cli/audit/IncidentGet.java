@@ -26,7 +26,7 @@ public final class IncidentGet extends ClusterVerb {
     return Format.addTo(Command.named("get", "<id>", "Scan an incident again, and show what is left to do.", """
         An item is 'exposed' if the subject can still use it, 'replaced' if it was changed here but nobody has
         confirmed its revocation, and 'unknown' if the cluster cannot tell.""")
-        .with(Flag.toggle("also show the resolved items and the accepted risks", ALL))
+        .with(Flag.toggle("also show the resolved items, the accepted risks and each setting", ALL))
         .with(Flag.toggle("exit with 10 if the incident is open", CHECK)));
   }
 

@@ -7,6 +7,7 @@ import io.spike.api.ListIncidentsRequest;
 import io.spike.api.ListIncidentsResponse;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.endpoint.IncidentEndpoints;
+import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -47,6 +48,11 @@ final class IncidentList extends ClusterVerb {
       AuditGapCollector gaps = new AuditGapCollector();
       response.gaps().forEach(gaps);
       int exitCode = rows.finish(console, "no incident is open", gaps);
+      for (Incident each : shown) {
+        if (format == Format.HUMAN && each.reopened() != null)
+          console.notice(Printable
+              .line("incident " + each.id() + " was reopened" + IncidentPrinter.timeAndReason(each.reopened())));
+      }
       return parsed.has(IncidentGet.CHECK) && response.incidents().stream().anyMatch(Incident::isOpen)
           ? ExitCode.CHANGES
           : exitCode;
@@ -55,14 +61,16 @@ final class IncidentList extends ClusterVerb {
 
   private static RowPrinter print(Console console, Format format, List<Incident> incidents) {
     RowPrinter rows = new RowPrinter(console.out(), format, 9, "id", "state", "subject", "exposed", "replaced",
-        "unknown", "resolved", "accepted", "opened", "openedBy", "reason");
+        "unknown", "resolved", "accepted", "opened", "openedBy", "reason", "reopened", "reopenedReason");
     for (Incident incident : incidents) {
       IncidentCounts counts = IncidentPrinter.counts(incident);
       IncidentEvent opened = Objects.requireNonNull(incident.opened());
-      rows.printRow(incident.id(), incident.isOpen() ? "open" : "closed",
+      IncidentEvent reopened = incident.reopened();
+      rows.printRow(incident.id(), incident.describeState(),
           format == Format.HUMAN ? EscapedIds.toReadable(incident.subject()) : incident.subject(), counts.exposed(),
           counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(), opened.time(),
-          IncidentPrinter.author(opened), opened.reason());
+          IncidentPrinter.author(opened), opened.reason(), reopened == null ? "" : reopened.time(),
+          reopened == null ? "" : reopened.reason());
     }
     return rows;
   }

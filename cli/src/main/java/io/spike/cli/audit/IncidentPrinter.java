@@ -12,6 +12,7 @@ import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,8 @@ record IncidentPrinter(Console console, Format format) {
   /** @param showsResolved whether the to-do list has the finished rows too; other formats always do */
   void print(IncidentCalls.Scan scan, boolean showsResolved) {
     if (format == Format.HUMAN) {
-      new ChecklistPrinter(console.out(), scan.incident(), checklist(scan)).print(showsResolved);
+      new ChecklistPrinter(console.out(), scan.incident(), checklist(scan), scan.response().discardable())
+          .print(showsResolved);
     } else {
       new Renderer(console.out(), format).printRecord(fields(scan), () -> {});
     }
@@ -41,7 +43,12 @@ record IncidentPrinter(Console console, Format format) {
   static String headline(Incident incident, IncidentCounts counts) {
     return (incident.id().isEmpty() ? "An incident" : "Incident " + incident.id()) + " about "
         + EscapedIds.toReadable(incident.subject()) + (incident.id().isEmpty() ? " would be " : " is ")
-        + (incident.isOpen() ? "open" : "closed") + ": " + counts.describe() + ".";
+        + incident.describeState() + (incident.discarded() ? "" : ": " + counts.describe()) + ".";
+  }
+
+  static String timeAndReason(IncidentEvent event) {
+    return " at " + event.time().truncatedTo(ChronoUnit.SECONDS)
+        + (event.reason().isEmpty() ? "" : ": " + event.reason());
   }
 
   /** The to-do list's counts. A signed report of 0.3.0 has only those of its items. */
@@ -74,10 +81,11 @@ record IncidentPrinter(Console console, Format format) {
   static Fields fields(IncidentCalls.Scan scan) {
     Incident incident = scan.incident();
     IncidentCounts counts = checklist(scan).counts();
-    return new Fields().add("id", incident.id()).add("state", incident.isOpen() ? "open" : "closed")
+    return new Fields().add("id", incident.id()).add("state", incident.describeState())
         .add("subject", incident.subject()).add("subjectType", incident.subjectType()).add("since", incident.since())
         .add("until", incident.until()).add("opened", fields(incident.opened()))
-        .add("closed", fields(incident.closed()))
+        .add("closed", fields(incident.closed())).add("reopened", fields(incident.reopened()))
+        .add("lastClosed", fields(incident.lastClosed()))
         .add("exposed", counts.exposed()).add("replaced", counts.replaced()).add("unknown", counts.unknown())
         .add("resolved", counts.resolved()).add("accepted", counts.accepted()).add("notes", scan.response().notes())
         .add("items", scan.items().stream().map(IncidentPrinter::fields).toList())
@@ -91,7 +99,8 @@ record IncidentPrinter(Console console, Format format) {
         .add("count", item.count()).add("first", item.first()).add("last", item.last())
         .add("version", item.version()).add("keys", item.keys()).add("basis", item.basis())
         .add("resolution", fields(item.resolution()))
-        .add("places", item.places().stream().map(IncidentPrinter::fields).toList()).add("covered", item.covered());
+        .add("places", item.places().stream().map(IncidentPrinter::fields).toList()).add("covered", item.covered())
+        .add("setting", item.setting());
   }
 
   private static Fields fields(CredentialPlace place) {

@@ -26,8 +26,9 @@ class ChecklistPrinterTest {
 
   private static String print(List<IncidentItem> items, List<IncidentItem> credentials) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Incident incident = new Incident("1", "ann@example.org", "address", null, null, null, null, 1, 0, 0, 0, 0, null);
-    new ChecklistPrinter(new PrintStream(out, true, UTF_8), incident, new IncidentChecklist(items, credentials))
+    Incident incident = new Incident("1", "ann@example.org", "address", null, null, null, null, 1, 0, 0, 0, 0, null,
+        false, null, null);
+    new ChecklistPrinter(new PrintStream(out, true, UTF_8), incident, new IncidentChecklist(items, credentials), false)
         .print(false);
     return out.toString(UTF_8);
   }

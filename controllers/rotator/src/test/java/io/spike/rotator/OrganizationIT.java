@@ -55,7 +55,9 @@ class OrganizationIT extends DatabaseFixture {
     String id = open("first");
     List<IncidentItem> rows = rows(id);
     List<IncidentItem> noise = rows.stream().filter(this::isNoise).toList();
-    run("", Stream.concat(Stream.of("incident", "mark", id, "--yes"), noise.stream().map(IncidentItem::id)).toList());
+    run("", Stream
+        .concat(Stream.of("incident", "mark", id, "--reason", "public", "--yes"), noise.stream().map(IncidentItem::id))
+        .toList());
     for (IncidentItem row : rows(id)) {
       handle(id, row.id());
     }

@@ -92,6 +92,8 @@ public final class FeatureLevel {
 
   /** From this level on, incidents are stored, and the audit summary keeps the uses of keys, backups and logins. */
   public static final int INCIDENTS = 6;
+  /** From this level on, an incident can be discarded, and stores which rows the reason for a mark is about. */
+  public static final int INCIDENT_DECISIONS = 8;
 
   /** From this level on, the cluster records what each import wrote. */
   public static final int IMPORT_RECEIPTS = 6;

@@ -42,11 +42,16 @@ public sealed interface IncidentChange {
    * A person's decision. Its author and reason are in the entry's descriptor.
    *
    * @param accepted the items that were still exposed
+   * @param marked the items that its author is about to mark as not secret; only those marks resolve them
    */
-  record Decision(List<Long> confirmed, List<Long> accepted) implements IncidentChange {}
+  record Decision(List<Long> confirmed, List<Long> accepted, List<Long> marked) implements IncidentChange {}
 
-  /** The incident is closed for as long as this is its last entry. */
-  record Closing() implements IncidentChange {}
+  /**
+   * The incident is closed for as long as this is its last entry.
+   *
+   * @param isDiscarded whether it was a mistake, whose items were never resolved
+   */
+  record Closing(boolean isDiscarded) implements IncidentChange {}
 
   /**
    * Why an item needs no decision.

@@ -38,8 +38,9 @@ public final class IncidentCodec {
             .setTime(each.time()).setEnded(each.endedAt()).setEntry(each.entry()));
       }
       case Decision decision ->
-        out.getDecisionBuilder().addAllConfirmed(decision.confirmed()).addAllAccepted(decision.accepted());
-      case Closing _ -> out.setClosing(IncidentEntry.Closing.getDefaultInstance());
+        out.getDecisionBuilder().addAllConfirmed(decision.confirmed()).addAllAccepted(decision.accepted())
+            .addAllMarked(decision.marked());
+      case Closing closing -> out.setClosing(IncidentEntry.Closing.newBuilder().setDiscarded(closing.isDiscarded()));
     }
     return out.build().toByteArray();
   }
@@ -74,8 +75,8 @@ public final class IncidentCodec {
             List.copyOf(in.getFindings().getReopenedList()), evidence);
       }
       case DECISION -> new Decision(List.copyOf(in.getDecision().getConfirmedList()),
-          List.copyOf(in.getDecision().getAcceptedList()));
-      case CLOSING -> new Closing();
+          List.copyOf(in.getDecision().getAcceptedList()), List.copyOf(in.getDecision().getMarkedList()));
+      case CLOSING -> new Closing(in.getClosing().getDiscarded());
       case CHANGE_NOT_SET -> throw new IOException("the entry has no change");
     };
   }

@@ -43,8 +43,10 @@ class IncidentCodecTest {
         Map.of(12L, new IncidentChange.Evidence("e", 13, 14, 15))),
         "12560a36090100000000000000100c180222016e28033201043a016142060805100618014a0807000000000000"
             + "0052016f58086009680a72017512080b000000000000001a12090c00000000000000120165180d200e280f");
-    assertStoredAs(new IncidentChange.Decision(List.of(1L), List.of(2L)),
+    assertStoredAs(new IncidentChange.Decision(List.of(1L), List.of(2L), List.of()),
         "1a140a08010000000000000012080200000000000000");
-    assertStoredAs(new IncidentChange.Closing(), "2200");
+    assertStoredAs(new IncidentChange.Closing(false), "2200");
+    assertStoredAs(new IncidentChange.Decision(List.of(), List.of(), List.of(3L)), "1a0a1a080300000000000000");
+    assertStoredAs(new IncidentChange.Closing(true), "22020801");
   }
 }

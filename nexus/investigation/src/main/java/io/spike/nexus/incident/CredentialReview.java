@@ -147,12 +147,13 @@ final class CredentialReview {
     Map<Long, IncidentItem> rows = new LinkedHashMap<>();
     statuses.forEach((credential, found) -> {
       if (selection.test(credential)) {
-        rows.put(credential.item.finding.id(), assessor.describe(credential.item, found).with(
+        IncidentItem row = assessor.describe(credential.item, found).with(
             credential.places.stream()
                 .sorted(Comparator.comparing(CredentialPlace::label).thenComparing(CredentialPlace::member)
                     .thenComparing(CredentialPlace::offset))
                 .toList(),
-            isItem && status.isVisible(credential)));
+            isItem && status.isVisible(credential));
+        rows.put(credential.item.finding.id(), row.withSetting(status.isSetting(credential, row)));
       }
     });
     return rows;

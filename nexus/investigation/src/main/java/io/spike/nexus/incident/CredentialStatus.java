@@ -1,10 +1,12 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.CredentialPlace;
+import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.api.text.ShellWord;
 import io.spike.nexus.inspect.value.ValueField;
 import io.spike.store.incident.Finding;
+import io.spike.store.incident.IncidentChange.SubjectType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,16 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
         detail + (credential.hasAcceptedPlace ? "; a secret that is already resolved may still have it" : "")
             + "; revoke the old value at its provider",
         List.of());
+  }
+
+  /** Whether no place gives a sign that it is a credential, and marks resolve its row or have done so. */
+  boolean isSetting(Credential credential, IncidentItem row) {
+    SecretRemedies remedies = new SecretRemedies(scan);
+    return scan.opening().type() != SubjectType.VALUE && !credential.fields.isEmpty()
+        && credential.fields.values().stream().allMatch(ValueField::isLikeSetting) && !credential.hasUncheckedPlace
+        && credential.secrets.values().stream().allMatch(index::isVisible)
+        && (row.basis().equals(IncidentItem.EVIDENCE) || (row.state() == State.EXPOSED && row.places().stream()
+            .noneMatch(place -> place.mark().isEmpty() || remedies.managedKeys(place.path()).contains(place.key()))));
   }
 
   private String describeSource(Credential credential) {

@@ -55,7 +55,7 @@ public final class IncidentMonitor {
 
   private boolean scan(IncidentId id) throws Exception {
     long age = Clocks.nanos(services.clock()) - new EntryNames(services.store()).timeOf(records.head(id));
-    if (records.isClosed(id) && age > LATE_RECORDS.toNanos() && !Suspects.dependsOnConfirmedSvid(records.load(id))
+    if (records.isClosed(id) && age > LATE_RECORDS.toNanos() && !Suspects.needsLaterRecords(records.load(id))
         && !scanner.view(() -> records.load(id), auditor, IncidentScan.Depth.STATE).summary().isOpen()) {
       return false;
     }

@@ -44,16 +44,15 @@ final class IncidentScan {
    * @param items those that the viewer may see, by ID
    * @param credentials the same
    * @param sequence the last entry that the result reflects
+   * @param isSubjectUnknown whether the scan found no trace of the subject, as after a typing error
    */
   record Result(StoredIncident incident, Incident summary, Map<Long, IncidentItem> items,
       Map<Long, IncidentItem> credentials, List<String> notes,
-      boolean isAuthoritative, long sequence) {
+      boolean isAuthoritative, long sequence, boolean isSubjectUnknown) {
 
     /** Everything on which a person can decide, by ID. */
     Map<Long, IncidentItem> itemsAndCredentials() {
-      Map<Long, IncidentItem> all = new LinkedHashMap<>(items);
-      all.putAll(credentials);
-      return all;
+      return new ScanRows(items, credentials, notes).all();
     }
 
     List<IncidentItem> sortedItems() {
@@ -105,18 +104,24 @@ final class IncidentScan {
     if (depth == Depth.COMPLETE) {
       gaps.search(activity, subjectGaps, request.unreachableNodes);
     }
-    ScanRows rows = ScanRows.of(scan, assessor, request);
-    return new Result(incident, summarize(scan, rows), rows.items(), rows.credentials(), notes(scan, rows, depth),
-        scan.isAuthoritative(),
-        Math.max(view.state().sequence(), incident.head()));
+    boolean isSubjectUnknown = incident.opening.type().isIdentity() && activity.credentialsSeen().isEmpty()
+        && incident.items().size() == incident.items(Finding.Kind.LOGIN, Finding.Kind.SVID, Finding.Kind.GAP).size();
+    boolean isDiscarded = incident.isDiscarded() && isSubjectUnknown;
+    ScanRows rows = isDiscarded ? new ScanRows(Map.of(), Map.of(), List.of()) : ScanRows.of(scan, assessor, request);
+    return new Result(incident, summarize(scan, rows, isDiscarded), rows.items(), rows.credentials(),
+        isDiscarded ? List.of() : notes(scan, rows, depth), scan.isAuthoritative(),
+        Math.max(view.state().sequence(), incident.head()), isSubjectUnknown);
   }
 
-  private static Incident summarize(ScanContext scan, ScanRows rows) {
+  private static Incident summarize(ScanContext scan, ScanRows rows, boolean isDiscarded) {
     StoredIncident incident = scan.incident();
     Opening opening = incident.opening;
     EntryNames names = scan.names();
     IncidentCounts counts = IncidentCounts.of(rows.items().values());
-    boolean isClosed = incident.isClosed() && counts.resolved() + counts.accepted() == rows.items().size();
+    boolean isClosed = incident.isDiscarded()
+        ? isDiscarded
+        : incident.isClosed() && counts.resolved() + counts.accepted() == rows.items().size();
+    Reopening reopening = isClosed ? null : Reopening.of(incident, rows).orElse(null);
     return new Incident(incident.head() == 0 ? "" : incident.id.toString(),
         new Subjects(scan.store(), names).describe(opening),
         opening.type().name().toLowerCase(Locale.ROOT).replace('_', '-'),
@@ -124,7 +129,9 @@ final class IncidentScan {
         opening.until() == 0 ? null : Clocks.instant(opening.until()),
         incident.head() == 0 ? null : names.step(incident.steps().getFirst()),
         isClosed ? names.step(incident.closingEntry()) : null,
-        counts.exposed(), counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(), rows.countTasks());
+        counts.exposed(), counts.replaced(), counts.unknown(), counts.resolved(), counts.accepted(), rows.countTasks(),
+        isDiscarded, reopening == null ? null : reopening.describe(scan, rows),
+        reopening == null ? null : names.step(reopening.closing()));
   }
 
   private static List<String> notes(ScanContext scan, ScanRows rows, Depth depth) {

@@ -35,6 +35,7 @@ public final class IncidentServices implements AutoCloseable {
   public final LeakIncidents leaks;
   public final IncidentReports reports;
   public final ReplacementPlans replacements;
+  public final MarkPlans marks;
   public final GapAcknowledgments acknowledgments;
   public final IncidentDebt debt;
   public final IncidentMonitor monitor;
@@ -65,6 +66,7 @@ public final class IncidentServices implements AutoCloseable {
     leaks = new LeakIncidents(services, incidents, scanner, jobs, journalFlush);
     reports = new IncidentReports(services, incidents, new LogProofs(store, node.reader(), node.checkpoints()));
     replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);
+    marks = new MarkPlans(store, incidents);
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
     ClosedIncidentCache closed = new ClosedIncidentCache(store);
     debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader(), closed);

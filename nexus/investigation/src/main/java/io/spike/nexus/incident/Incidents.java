@@ -1,9 +1,12 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.AuditGap;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Incident;
+import io.spike.api.IncidentChecklist;
+import io.spike.api.IncidentCounts;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentRequest;
 import io.spike.api.IncidentResponse;
@@ -12,6 +15,7 @@ import io.spike.api.ListIncidentsResponse;
 import io.spike.api.OpenIncidentRequest;
 import io.spike.api.OpenIncidentResponse;
 import io.spike.api.Position;
+import io.spike.api.Reason;
 import io.spike.api.ResolveIncidentRequest;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.DeniedException;
@@ -27,6 +31,7 @@ import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange;
 import io.spike.store.incident.IncidentChange.Opening;
@@ -51,6 +56,9 @@ public final class Incidents {
   /** Every listing searches the records for these, and they cost their tenant no stored bytes. */
   private static final int MAX_UNSCANNED_PER_TENANT = 100;
   private static final int MAX_REASON_LENGTH = 500;
+  /** These gaps hide no record of the subject. */
+  private static final Set<String> DISCARDABLE_GAPS = Set.of(AuditGap.IDENTITY_UNKNOWN, GapSearch.OUTSIDE_TENANT,
+      GapSearch.KUBERNETES_READERS, GapSearch.PROVIDER_UNVERIFIED);
   private static final Pattern ID = Pattern.compile("(?:([^/]+)/)?([1-9][0-9]{0,8})");
 
   private final ScanContext.Services services;
@@ -230,10 +238,12 @@ public final class Incidents {
 
   IncidentResponse describe(IncidentScanner.Outcome outcome, Incident summary) {
     IncidentScan.Result scan = outcome.scan();
+    List<IncidentItem> credentials = List.copyOf(scan.credentials().values());
     return new IncidentResponse(summary, scan.sortedItems(),
         Stream.concat(scan.notes().stream(), outcome.problem().stream()).toList(),
         new Position(store.state().position().clusterEpoch(), Math.max(scan.sequence(), scan.incident().head())), "",
-        null, null, List.copyOf(scan.credentials().values()));
+        null, null, credentials, new IncidentChecklist(scan.sortedItems(), credentials).describe(),
+        summary.isOpen() && scan.incident().head() != 0 && hasDecisionLevel() && obstacleToDiscarding(scan).isEmpty());
   }
 
   public Result<ListIncidentsResponse> list(Call call, ListIncidentsRequest request) throws Exception {
@@ -292,20 +302,53 @@ public final class Incidents {
         (item.needsForce() || (isForced && stored.kind() == Kind.SVID) ? accepted : confirmed).add(each.getKey());
       }
     }
-    return new IncidentChange.Decision(confirmed, accepted);
+    return new IncidentChange.Decision(confirmed, accepted, List.of());
+  }
+
+  /** Records why the caller is about to mark these items as not secret. */
+  void recordMarking(Call call, IncidentId id, List<Long> items, String reason) throws Exception {
+    var _ = updater.update(Cause.sideEffect(call), () -> {
+      StoredIncident incident = records.load(id);
+      // Any entry would reopen a closed incident.
+      return incident.isClosed()
+          ? Plan.unchanged(true)
+          : plan(true, call, id, incident.head(), new IncidentChange.Decision(List.of(), List.of(),
+              items.stream().filter(item -> hasDecisionLevel() && incident.item(item).isPresent()).toList()), "marking",
+              reason);
+    });
+  }
+
+  private boolean hasDecisionLevel() {
+    return store.state().requireCluster().featureLevel() >= FeatureLevel.INCIDENT_DECISIONS;
   }
 
   public Result<IncidentResponse> close(Call call, IncidentRequest request) throws Exception {
+    return close(call, request, false);
+  }
+
+  public Result<IncidentResponse> discard(Call call, IncidentRequest request) throws Exception {
+    return close(call, request, true);
+  }
+
+  private Result<IncidentResponse> close(Call call, IncidentRequest request, boolean discards) throws Exception {
     IncidentId id = require(call, request.id());
-    requireValid(request.reason(), false);
+    requireValid(request.reason(), discards);
     requireImpartial(call, id);
+    if (discards && !hasDecisionLevel()) {
+      throw Failure.notReady(Reason.UPGRADE_PENDING, "discarding an incident needs feature level "
+          + FeatureLevel.INCIDENT_DECISIONS + "; finish the upgrade first");
+    }
     String job = ScanJobs.idOf(request.after());
     IncidentScanner.Outcome outcome = scan(call, id, job).orElse(null);
     if (outcome == null || !outcome.scan().summary().isOpen()) {
       return respond(call, job, Optional.ofNullable(outcome));
     }
     Incident open = outcome.scan().summary();
-    if (open.unresolved() > 0) {
+    Optional<String> obstacle = discards ? obstacleToDiscarding(outcome.scan()) : Optional.empty();
+    if (obstacle.isPresent()) {
+      throw conflict("the incident cannot be discarded: " + obstacle.get() + "; see 'spike incident get " + id + "'");
+    }
+    if (!discards && open.unresolved() > 0) {
       throw conflict("the incident stays open: " + open.exposed() + " items are exposed, " + open.replaced()
           + " replaced and " + open.unknown() + " unknown; see 'spike incident get " + id + "'");
     }
@@ -318,12 +361,25 @@ public final class Incidents {
       if (records.head(id) != head || !outcome.scan().isAuthoritative()) {
         throw conflict("the incident changed during the scan; retry");
       }
-      return plan(true, call, id, head, new IncidentChange.Closing(), "closed", request.reason());
+      return plan(true, call, id, head, new IncidentChange.Closing(discards), discards ? "discarded" : "closed",
+          request.reason());
     });
-    return new Result<>(describe(outcome, new Incident(open.id(), open.subject(), open.subjectType(), open.since(),
-        open.until(), open.opened(), names.step(closed.position().sequence()), 0, 0, 0, open.resolved(),
-        open.accepted(), open.tasks())),
-        closed.position());
+    Incident summary = new Incident(open.id(), open.subject(), open.subjectType(), open.since(), open.until(),
+        open.opened(), names.step(closed.position().sequence()), 0, 0, 0, discards ? 0 : open.resolved(),
+        discards ? 0 : open.accepted(), discards ? IncidentCounts.of(List.of()) : open.tasks(), discards, null, null);
+    return new Result<>(discards
+        ? new IncidentResponse(summary, List.of(), List.of(), null, "", null, null)
+        : describe(outcome, summary), closed.position());
+  }
+
+  /** Only an incident without any exposure can be a mistake. Whatever a scan has found needs a decision of its own. */
+  private static Optional<String> obstacleToDiscarding(IncidentScan.Result scan) {
+    if (!scan.isAuthoritative() || !scan.isSubjectUnknown()) {
+      return Optional.of("that needs a subject that no record names, so resolve its items or accept their risk");
+    }
+    return scan.incident().items(Kind.GAP).stream()
+        .filter(gap -> !gap.isResolved() && !DISCARDABLE_GAPS.contains(gap.finding.name())).findFirst()
+        .map(gap -> "the subject's records may be missing, so resolve the gap " + gap.finding.name() + " first");
   }
 
   /** The incidents in which this login is exposed again if it is unblocked. */
@@ -333,8 +389,9 @@ public final class Incidents {
         .mapToObj(records::listStoredIn).flatMap(List::stream).filter(id -> {
           Opening opening = records.opening(id);
           StoredIncident incident = opening.type().isIdentity() ? records.load(id) : null;
-          return incident != null && incident.item(item).map(each -> each.endedAt().isEmpty())
-              .orElse(opening.name().equalsIgnoreCase(login.toString()));
+          return incident != null && !incident.isDiscarded()
+              && incident.item(item).map(each -> each.endedAt().isEmpty())
+                  .orElse(opening.name().equalsIgnoreCase(login.toString()));
         }).map(IncidentId::toString).toList();
   }
 
@@ -348,7 +405,7 @@ public final class Incidents {
   }
 
   /** Uses only what is stored, because a credential can be unusable while its tokens are not yet an item. */
-  private void requireImpartial(Call call, IncidentId id) throws DeniedException {
+  void requireImpartial(Call call, IncidentId id) throws DeniedException {
     if (call.principal().scope().isEmpty() && id.scope() != null
         && services.authorizer().isClosedToOperators(new TenantPath(id.tenantName(), "-").fullPath())) {
       throw call.permissions()

@@ -36,7 +36,9 @@ final class Item {
   private @Nullable Evidence storedEvidence;
   private boolean hasStoredResolution;
   private boolean isReopened;
+  private long addedAt;
   private long changedAt;
+  private long markReason;
 
   Item(Finding first) {
     finding = copyOf(first);
@@ -84,6 +86,16 @@ final class Item {
     isReopened |= hasStoredResolution;
     evidence = null;
     decision = null;
+    markReason = 0;
+  }
+
+  void setMarkReason(long entry) {
+    markReason = entry;
+  }
+
+  /** The entry with a person's reason for marking it as not secret; 0 if there is none. */
+  long markReason() {
+    return markReason;
   }
 
   void setEvidence(Evidence found) {
@@ -95,6 +107,7 @@ final class Item {
   }
 
   void setChangedAt(long entry) {
+    addedAt = addedAt == 0 ? entry : addedAt;
     changedAt = entry;
   }
 
@@ -123,6 +136,11 @@ final class Item {
 
   boolean isReopened() {
     return isReopened;
+  }
+
+  /** Whether the incident had it before an entry. */
+  boolean isOlderThan(long entry) {
+    return addedAt != 0 && addedAt < entry;
   }
 
   /** The last entry that added to it or reopened it. */

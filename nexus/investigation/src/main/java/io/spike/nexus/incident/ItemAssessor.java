@@ -8,6 +8,7 @@ import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -117,7 +118,7 @@ final class ItemAssessor {
     Item.Decision decision = item.resolution().decision().orElse(null);
     IncidentEvent resolution = decision != null
         ? scan.names().step(decision.entry())
-        : item.resolution().evidence().map(this::describe).orElse(null);
+        : item.resolution().evidence().map(each -> describe(each, item.resolution().markReason())).orElse(null);
     String basis = resolution == null
         ? ""
         : decision == null
@@ -137,15 +138,18 @@ final class ItemAssessor {
         finding.actor(), finding.count(), Clocks.instantOrNull(finding.first()), Clocks.instantOrNull(finding.last()),
         status.version(),
         status.keys(), basis, resolution, List.of(), false,
-        state == State.EXPOSED ? status.validAccessors() : List.of());
+        state == State.EXPOSED ? status.validAccessors() : List.of(), false);
   }
 
-  private IncidentEvent describe(Evidence evidence) {
+  private IncidentEvent describe(Evidence evidence, long markReason) {
     EntryNames names = scan.names();
     if (evidence.entry() == 0 || !names.hasKeys(names.header(evidence.entry()).tenant())) {
       return new IncidentEvent("", "", Clocks.instant(evidence.time()), evidence.text(), null);
     }
     IncidentEvent entry = names.event(evidence.entry());
-    return new IncidentEvent(entry.actor(), entry.login(), entry.time(), evidence.text(), entry.position());
+    String reason = Optional.of(markReason).filter(at -> at != 0 && evidence.kind() == Evidence.Kind.MARKED_NOT_SECRET)
+        .map(names::step).filter(step -> step.actor().equals(entry.actor())).map(step -> ": " + step.reason())
+        .orElse("");
+    return new IncidentEvent(entry.actor(), entry.login(), entry.time(), evidence.text() + reason, entry.position());
   }
 }

@@ -72,7 +72,9 @@ final class ReportPage {
     html.append("<h1>Incident ").append(escape(incident.id())).append(": ")
         .append(escape(EscapedIds.toReadable(incident.subject()))).append("</h1>\n<table>\n");
     writeField("State",
-        (incident.isOpen() ? "<span class=\"open\">Open</span>: " : "Closed: ") + checklist.counts().describe());
+        incident.discarded()
+            ? "Discarded as a mistake, because no record names the subject. Nothing was resolved."
+            : (incident.isOpen() ? "<span class=\"open\">Open</span>: " : "Closed: ") + checklist.counts().describe());
     Instant since = incident.since();
     Instant until = incident.until();
     writeField("Period", "From " + (since == null ? "the beginning" : time(since)) + " to "
@@ -81,7 +83,10 @@ final class ReportPage {
             : incident.subjectType().equals("path") ? "the opening" : "the end of access"));
     writeField("Opened", describe(incident.opened()));
     if (!incident.isOpen()) {
-      writeField("Closed", describe(incident.closed()));
+      writeField(incident.discarded() ? "Discarded" : "Closed", describe(incident.closed()));
+    }
+    if (incident.reopened() != null) {
+      writeField("Reopened", describe(incident.reopened()));
     }
     html.append("</table>\n");
   }

@@ -48,8 +48,9 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
     statuses.forEach((item, status) -> {
       IncidentItem row = assessor.describe(item, status);
       boolean needsReview = listsValues && item.kind() == Kind.SECRET && row.needsForce() && !review.covers(item);
-      items.put(item.finding.id(), row.with(needsReview ? unlisted.placesIn(item) : List.of(),
-          review.covers(item) || coveredLogins.contains(item.finding.id())));
+      row = row.with(needsReview ? unlisted.placesIn(item) : List.of(),
+          review.covers(item) || coveredLogins.contains(item.finding.id()));
+      items.put(item.finding.id(), row.withSetting(listsValues && !row.covered() && unlisted.isSetting(item, row)));
     });
     return new ScanRows(sort(incident, items), review.describe(selection), listsValues
         ? unlisted.noteAbout(incident.items(Kind.SECRET).stream().filter(review::covers).toList()).stream().toList()
@@ -72,6 +73,13 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
             .thenComparing(each -> each.getValue().name()))
         .forEach(each -> sorted.put(each.getKey(), each.getValue()));
     return sorted;
+  }
+
+  /** Everything on which a person can decide, by ID. */
+  Map<Long, IncidentItem> all() {
+    Map<Long, IncidentItem> all = new LinkedHashMap<>(items);
+    all.putAll(credentials);
+    return all;
   }
 
   IncidentCounts countTasks() {

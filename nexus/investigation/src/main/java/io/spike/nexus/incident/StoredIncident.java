@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The sum of an incident's entries. A scan adds to its items. Not thread-safe. */
 final class StoredIncident {
@@ -26,6 +27,8 @@ final class StoredIncident {
   private final List<Long> steps = new ArrayList<>();
   private long head;
   private long closingEntry;
+  private boolean isDiscarded;
+  private @Nullable Reopening reopening;
   private boolean wasScanned;
   private boolean isTruncated;
 
@@ -37,6 +40,7 @@ final class StoredIncident {
   }
 
   void apply(IncidentChange change, Header entry) {
+    long endedClosing = closingEntry;
     head = entry.sequence();
     closingEntry = change instanceof IncidentChange.Closing ? head : 0;
     switch (change) {
@@ -45,13 +49,21 @@ final class StoredIncident {
         decision.confirmed()
             .forEach(item -> require(item).setDecision(new Item.Decision(head, entry.logTime(), false)));
         decision.accepted().forEach(item -> require(item).setDecision(new Item.Decision(head, entry.logTime(), true)));
+        decision.marked().forEach(item -> require(item).setMarkReason(head));
         steps.add(head);
       }
       case Opening _ -> {
         items.values().forEach(item -> item.setChangedAt(head));
         steps.add(head);
       }
-      case IncidentChange.Closing _ -> steps.add(head);
+      case IncidentChange.Closing closing -> {
+        isDiscarded = closing.isDiscarded();
+        steps.add(head);
+      }
+    }
+    if (endedClosing != 0 && closingEntry == 0) {
+      reopening = new Reopening(endedClosing, isDiscarded, head, items.values().stream()
+          .filter(item -> item.changedAt() == head).map(item -> item.finding.id()).toList());
     }
   }
 
@@ -116,6 +128,15 @@ final class StoredIncident {
 
   boolean isClosed() {
     return closingEntry != 0;
+  }
+
+  boolean isDiscarded() {
+    return isClosed() && isDiscarded;
+  }
+
+  /** The last one that is stored. */
+  Optional<Reopening> reopening() {
+    return Optional.ofNullable(reopening);
   }
 
   long closingEntry() {

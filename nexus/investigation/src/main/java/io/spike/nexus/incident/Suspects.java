@@ -62,7 +62,7 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
 
   private long subjectEnd() {
     long end = accessEnd(incident);
-    if (incident.isClosed() && !dependsOnConfirmedSvid(incident)) {
+    if (incident.isClosed() && !needsLaterRecords(incident)) {
       end = Math.min(end, names.timeOf(incident.closingEntry()));
     }
     return incident.opening.until() == 0 ? end : Math.min(end, incident.opening.until());
@@ -77,8 +77,13 @@ record Suspects(StoredIncident incident, IssuerHistory issuers, EntryNames names
             : Trail.OPEN;
   }
 
+  /** Whether the subject's requests after the closing reopen the incident. */
+  static boolean needsLaterRecords(StoredIncident incident) {
+    return incident.isDiscarded() || dependsOnConfirmedSvid(incident);
+  }
+
   /** A person's word does not end a certificate, so its next use must be seen. */
-  static boolean dependsOnConfirmedSvid(StoredIncident incident) {
+  private static boolean dependsOnConfirmedSvid(StoredIncident incident) {
     return incident.items(Kind.SVID).stream()
         .anyMatch(item -> item.decision().filter(decision -> !decision.isAccepted()).isPresent());
   }

@@ -1,8 +1,11 @@
 package io.spike.nexus.incident;
 
 import io.spike.api.CredentialPlace;
+import io.spike.api.IncidentItem;
 import io.spike.nexus.inspect.value.ValueField;
 import io.spike.nexus.inspect.value.VersionFields;
+import io.spike.store.incident.Finding;
+import io.spike.store.incident.IncidentChange.SubjectType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,6 +32,15 @@ record UnlistedValues(ScanContext scan) {
         ? doubtful
         : fields.names().stream().limit(MAX_NAMES).map(each -> new CredentialPlace(path, version, each.key(),
             each.name().equals(each.key()) ? "" : each.name(), each.name(), 0, 0, 0, false, true)).toList();
+  }
+
+  /** Whether a secret's row stands only for settings. */
+  boolean isSetting(Item secret, IncidentItem row) {
+    return secret.kind() == Finding.Kind.SECRET && scan.opening().type() != SubjectType.VALUE
+        && (row.basis().equals(IncidentItem.EVIDENCE) || !row.places().isEmpty())
+        && secret.finding.entries().stream()
+            .allMatch(entry -> fieldsOf(entry).filter(VersionFields::isLikeSettings).isPresent())
+        && new SecretRemedies(scan).managedKeys(row.name()).isEmpty();
   }
 
   /** A weak password under an unknown name looks like a setting. */

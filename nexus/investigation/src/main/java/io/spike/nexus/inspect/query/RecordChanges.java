@@ -161,6 +161,7 @@ final class RecordChanges {
     return switch (reason.split(":", 2)[0]) {
       case "opened" -> List.of(new Change("incident", number, "", "open"));
       case "closed" -> List.of(new Change("incident", number, "open", "closed"));
+      case "discarded" -> List.of(new Change("incident", number, "open", "discarded"));
       case "reopened" -> List.of(new Change("incident", number, "closed", "open"));
       default -> List.of();
     };

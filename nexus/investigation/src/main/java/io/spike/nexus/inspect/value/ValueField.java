@@ -19,6 +19,11 @@ import java.util.Set;
 public record ValueField(String key, String name, Naming naming, List<Integer> position, Range range, Set<Long> hashes,
     boolean isDoubtful, boolean isMarked, boolean isDistinctive, List<ByteRange> levels) {
 
+  /** Whether neither its form nor its name suggests a credential, and a mark would cover only it. */
+  public boolean isLikeSetting() {
+    return isDoubtful && naming == Naming.SPECIFIC;
+  }
+
   /** How well its name identifies it, from best to worst. */
   public enum Naming {
     /** The name would hardly be that of a credential in another secret. */

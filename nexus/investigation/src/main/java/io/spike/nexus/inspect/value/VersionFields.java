@@ -197,6 +197,12 @@ public final class VersionFields {
     return isComplete && byPosition.size() <= MAX_FIELDS;
   }
 
+  /** Whether nothing in it gives a sign of a credential. A name such as {@code value} could hide a PIN. */
+  public boolean isLikeSettings() {
+    return isComplete() && !hasUnlistedValues && all().stream().allMatch(ValueField::isLikeSetting)
+        && names.stream().noneMatch(each -> GENERAL_NAMES.contains(each.name().toLowerCase(Locale.ROOT)));
+  }
+
   /** Whether a person has marked some of it, and the rest are recognized settings. */
   public boolean hasOnlyMarkedValues() {
     return hasMark && isComplete && !hasUnlistedValues && all().stream().allMatch(ValueField::isMarked);

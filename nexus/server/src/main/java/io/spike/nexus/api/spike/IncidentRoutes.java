@@ -26,6 +26,9 @@ public final class IncidentRoutes {
             .auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.RESOLVE_INCIDENT, incidents::resolve).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.CLOSE_INCIDENT, incidents::close).auditedAs(request -> subject(request.id())),
+        route(IncidentEndpoints.DISCARD_INCIDENT, incidents::discard).auditedAs(request -> subject(request.id())),
+        route(IncidentEndpoints.PREVIEW_MARKS, services.marks::preview).auditedAs(request -> subject(request.id())),
+        route(IncidentEndpoints.PLAN_MARKS, services.marks::plan).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.REPORT_INCIDENT, services.reports::create).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.ACKNOWLEDGE_GAPS, services.acknowledgments::add));
   }
