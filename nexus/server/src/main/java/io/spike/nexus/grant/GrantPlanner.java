@@ -64,10 +64,6 @@ final class GrantPlanner {
 
   Plan plan(GrantAccessRequest request) throws Exception {
     GrantTarget target = targets.parse(request.path());
-    if (request.path().matches(".*\\{[^/]*}.*")) {
-      throw Failure.badRequest("a grant's path cannot have a placeholder such as {email}; grant each person's folder, "
-          + "or write a policy that captures a name from the SPIFFE ID");
-    }
     AccessLevel level = AccessLevel.find(request.level()).filter(target.levels()::contains)
         .orElseThrow(() -> Failure.badRequest(
             "the level for this path must be one of "

@@ -90,6 +90,10 @@ record Targets(EventStore store, Call call, ReadView view) {
         || path.contains("{{")) {
       throw Failure.badRequest("a path cannot be a pattern; a folder such as shop/ includes everything below it");
     }
+    if (path.matches(".*\\{[^/]*}.*")) {
+      throw Failure.badRequest("a grant's path cannot have a placeholder such as {email}; grant each person's folder, "
+          + "or write a policy that captures a name from the SPIFFE ID");
+    }
     String error = Validation.newGoSecretPath(path);
     if (error != null) {
       throw Failure.badRequest(error);
