@@ -17,6 +17,8 @@
   </properties>
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <!-- Only for LineDiff, which the CLI and the server share. -->
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><optional>true</optional></dependency>
     <!-- Makes the reactor build the processor first, and recompile this module when it changes. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-codegen</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
   </dependencies>

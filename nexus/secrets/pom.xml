@@ -13,5 +13,6 @@
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-audit</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-identity</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 </project>

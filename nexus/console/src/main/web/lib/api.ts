@@ -1,5 +1,5 @@
 import type { components, paths } from "openapi";
-import { type Options, send, sendWrite } from "./http";
+import { ApiError, type Options, send, sendWrite } from "./http";
 import { members } from "./json";
 
 /** Generated from openapi.yaml, so that the type checker notices a change of the API. */
@@ -43,6 +43,9 @@ export const api = {
   members: get<"MembersAnswer">("/v1/cluster/members"),
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),
   keys: post<"ListKeysRequest", "ListKeysResponse">("/v1/secrets/keys"),
+  compare: post<"CompareRequest", "CompareResponse">("/v1/secrets/compare"),
+  copyPlan: post<"CopyPlanRequest", "CopyPlanResponse">("/v1/secrets/copy-plan"),
+  parseEnv: post<"ParseEnvRequest", "ParseEnvResponse">("/v1/secrets/parse-env"),
   search: post<"SearchSecretsRequest", "SearchSecretsResponse">("/v1/secrets/search"),
   details: post<"GetSecretRequest", "SecretDetails">("/v1/secrets/details"),
   metadata: post<"ReadMetadataRequest", "ReadMetadataResponse">("/v1/secrets/metadata/read"),
@@ -96,6 +99,15 @@ export const api = {
     const bundle = await send("/v1/audit/prove", JSON.stringify({ sequence }));
     if (!["AccessRecorded", "AccessBatch"].includes(JSON.parse(bundle).record.kind)) return bundle;
     return send("/v1/audit/span", JSON.stringify({ first: sequence, last: sequence, support: true }));
+  },
+
+  /** Undefined if there is no such secret. */
+  async findMetadata(path: string): Promise<Schema["ReadMetadataResponse"] | undefined> {
+    try {
+      return await api.metadata({ path });
+    } catch (error) {
+      if (!(error instanceof ApiError && error.status === 404)) throw error;
+    }
   },
 
   /** The values as JSON text; "null" for a version without values. Version 0 is the current one. */

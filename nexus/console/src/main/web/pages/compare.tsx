@@ -6,19 +6,55 @@ import { LineNumbers } from "../components/changed-lines";
 import { Checkbox, Input } from "../components/forms";
 import { Badge } from "../components/layout";
 import { ConfirmManagedKeys } from "../components/managed-keys";
-import { CheckFailure, LastLoaded, Loading, Notice } from "../components/states";
+import { LastLoaded, Loading, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { wrappable } from "../components/values";
 import type { Work } from "../lib/action";
-import { loadCapabilities } from "../lib/caller";
-import { type Comparison, compare, type KeyRow, type Pair } from "../lib/compare";
-import { copyKeys } from "../lib/copy-keys";
+import { api, type Schema } from "../lib/api";
+import { destinationOf, planCopy, runCopy } from "../lib/copy";
 import { useLoad } from "../lib/load";
 import type { Params } from "../lib/route";
-import { count, number, showSpaces } from "../lib/text";
+import { count, showSpaces } from "../lib/text";
 import type { SecretDialogProps } from "./secret-context";
 
 const MAX_GAPS = 10;
+
+type Pair = Schema["CompareResponsePair"] & { destination: string };
+type KeyRow = Omit<Schema["CompareResponseKey"], "name"> & { pair: Pair; key?: string };
+
+interface Comparison {
+  source: string;
+  destination: string;
+  rows: KeyRow[];
+  gaps: string[];
+}
+
+async function compare(
+  request: Schema["CompareRequest"],
+  signal: AbortSignal,
+  onProgress: (secrets: number) => void,
+): Promise<Comparison> {
+  const { source, destination } = request;
+  const pairs: Pair[] = [];
+  const gaps = new Set<string>();
+  let after: string[] | undefined;
+  do {
+    const page = await api.compare({ ...request, after }, { signal });
+    pairs.push(...page.secrets.map((pair) => ({ ...pair, destination: destination + pair.name })));
+    for (const gap of page.gaps) gaps.add(gap);
+    onProgress(pairs.length);
+    after = page.next;
+  } while (after);
+  if (pairs.length === 0) throw new Error(`no secrets that you may list were found at ${source} or ${destination}`);
+  const rows = pairs.flatMap((pair) => pair.keys.map(({ name, ...row }) => ({ ...row, pair, key: name ?? undefined })));
+  return { source, destination, rows, gaps: [...gaps] };
+}
+
+/** Copies only between the versions that were compared. */
+async function copyKeys({ from, to, destination }: Pair, keys: string[]) {
+  if (!from) throw new Error("the source does not exist");
+  return runCopy(await planCopy({ source: from.path, destination, cas: to?.version ?? 0, keys }, from.version));
+}
 
 /** `source` is a folder with its trailing slash. */
 export function CompareButton({ source }: { source: string }) {
@@ -51,8 +87,9 @@ function CompareDialog({ source, onClose }: { source: string; onClose(): void })
   const [copied, setCopied] = useState<string[]>([]);
   const load = useLoad(request, async (signal) => {
     setProgress("");
-    const report = (done: number, total: number) => setProgress(` ${number(done)} of ${number(total)}`);
-    return request && compare(source, request.target, request.readsValues, signal, report);
+    if (!request) return;
+    const selection = { source, destination: destinationOf(source, request.target), values: request.readsValues };
+    return compare(selection, signal, (done) => setProgress(` ${count(done, "secret")} so far`));
   });
   const rows = load.last?.rows ?? [];
   const chosen = rows.filter((row) => checked.includes(choiceOf(row)));
@@ -126,25 +163,10 @@ interface Selection {
   onChoose(rows: KeyRow[]): void;
 }
 
-/** Only the rows on the screen check their destination, once for each secret. */
-const writable = new WeakMap<Pair, Promise<boolean>>();
-
 function CopyChoice({ row, chosen, onChoose }: Selection & { row: KeyRow }) {
   const { pair } = row;
-  const load = useLoad(pair.destination, async () => {
-    const check = writable.get(pair) ?? loadCapabilities(pair.destination).then(({ may }) => may("secret put"));
-    writable.set(pair, check);
-    check.catch(() => writable.delete(pair));
-    return check;
-  });
-  if (load.error) return <CheckFailure title="Not checked" load={load} />;
-  if (!load.data)
-    return (
-      <span class="muted" aria-busy={load.loading}>
-        {load.loading ? "Checking…" : "Read-only"}
-      </span>
-    );
-  const label = row.state === "only in source" ? "Add" : "Replace";
+  if (!pair.writable) return <span class="muted">Read-only</span>;
+  const label = row.state === "only-in-source" ? "Add" : "Replace";
   return (
     <Checkbox
       label={label}
@@ -158,10 +180,10 @@ function CopyChoice({ row, chosen, onChoose }: Selection & { row: KeyRow }) {
 function Differences(props: Comparison & Selection) {
   const { source, destination, rows, gaps, chosen } = props;
   const shown = [
-    ...rows.filter(({ state }) => state !== "same" && state !== "not compared"),
-    ...rows.filter(({ state }) => state === "not compared"),
+    ...rows.filter(({ state }) => state !== "same" && state !== "not-compared"),
+    ...rows.filter(({ state }) => state === "not-compared"),
   ];
-  const replaced = chosen.filter(({ state }) => state !== "only in source").length;
+  const replaced = chosen.filter(({ state }) => state !== "only-in-source").length;
   const managed = chosen.flatMap(({ pair, key }) => pair.to?.managedKeys?.filter((each) => each === key) ?? []);
   const created = [...new Set(chosen.flatMap(({ pair }) => (pair.to ? [] : pair.destination)))];
   return (
@@ -206,17 +228,17 @@ function Differences(props: Comparison & Selection) {
 }
 
 function canCopy({ pair: { from, to }, key, state }: KeyRow): boolean {
-  return key !== undefined && state !== "only in destination" && Boolean(from?.readable && (!to || to.readable));
+  return key !== undefined && state !== "only-in-destination" && Boolean(from?.readable && (!to || to.readable));
 }
 
-function Side({ row: { state, lines }, side }: { row: KeyRow; side: 0 | 1 }) {
-  if (state === (side === 0 ? "only in destination" : "only in source")) return <Badge tone="bad">missing</Badge>;
-  if (state === "not compared") return <span class="muted">value not compared</span>;
+function Side({ row: { state, fromLines, toLines }, side }: { row: KeyRow; side: 0 | 1 }) {
+  if (state === (side === 0 ? "only-in-destination" : "only-in-source")) return <Badge tone="bad">missing</Badge>;
+  if (state === "not-compared") return <span class="muted">value not compared</span>;
   if (state !== "differs") return <Badge>present</Badge>;
   return (
     <>
       <Badge tone="warning">differs</Badge>
-      <LineNumbers lines={lines?.[side]} />
+      <LineNumbers lines={side === 0 ? fromLines : toLines} />
     </>
   );
 }

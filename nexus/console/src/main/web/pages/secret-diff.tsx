@@ -5,35 +5,40 @@ import { Select } from "../components/forms";
 import { Badge } from "../components/layout";
 import { Table } from "../components/tables";
 import { Hidden, RowButton } from "../components/values";
-import { api } from "../lib/api";
-import { canonical, members } from "../lib/json";
-import { changedLines } from "../lib/line-diff";
+import { api, type Schema } from "../lib/api";
+import { members } from "../lib/json";
 import { asOfHeader } from "../lib/time";
 import { keysOf, type SecretDialogProps } from "./secret-context";
+
+type Compared = Map<string | null, Schema["CompareResponseKey"]>;
 
 /** Starts from the key names, because comparing values is an audited read of both versions. */
 export function DiffDialog({ details, asOf, version, onClose }: SecretDialogProps & { version: number }) {
   const [other, setOther] = useState(details.currentVersion);
   const others = details.versions.filter((each) => each.state === "live" && each.version !== version);
   const [older, newer] = [Math.min(version, other), Math.max(version, other)];
-  const [compared, setCompared] = useState<{ other: number; values: Map<string, string>[] }>();
-  const values = compared?.other === other ? compared.values : undefined;
+  const [compared, setCompared] = useState<{ other: number; keys: Compared; values: Map<string, string>[] }>();
+  const { keys: results, values } = compared?.other === other ? compared : {};
   const [revealed, setRevealed] = useState<string>();
-  const read = async (version: number) =>
-    new Map(members(await api.read(details.path, version, { asOf: asOfHeader(asOf) })));
-  const compare = async () => setCompared({ other, values: await Promise.all([older, newer].map(read)) });
+  const { path } = details;
+  const options = { asOf: asOfHeader(asOf) };
+  const read = async (version: number) => new Map(members(await api.read(path, version, options)));
+  const compare = async () => {
+    const { secrets } = await api.compare({ source: path, destination: path, versions: [older, newer] }, options);
+    const keys: Compared = new Map(secrets[0]?.keys.map((key) => [key.name, key]));
+    setCompared({ other, keys, values: await Promise.all([older, newer].map(read)) });
+  };
   const [before = [], after = []] =
     values?.map((each) => [...each.keys()]) ?? [older, newer].map((version) => keysOf(details, version));
   const change = (key: string) => {
     if (!before.includes(key)) return <Badge tone="good">added</Badge>;
     if (!after.includes(key)) return <Badge tone="bad">removed</Badge>;
-    if (!values) return <span class="muted">not compared</span>;
-    const [a, b] = values.map((each) => canonical(each.get(key) ?? ""));
-    return a === b ? <Badge>same</Badge> : <Badge tone="warning">changed</Badge>;
+    if (!results) return <span class="muted">not compared</span>;
+    return results.get(key)?.state === "same" ? <Badge>same</Badge> : <Badge tone="warning">changed</Badge>;
   };
   const value = (side: number, keys: string[]) => (key: string) => {
     const json = key === revealed ? values?.[side]?.get(key) : undefined;
-    const lines = changedLines(values?.[0]?.get(key), values?.[1]?.get(key))[side] ?? [];
+    const lines = results?.get(key)?.[side === 0 ? "fromLines" : "toLines"] ?? [];
     if (json !== undefined && lines.length > 0) return <MarkedText json={json} lines={lines} isNewer={side === 1} />;
     return (
       keys.includes(key) && (

@@ -9,7 +9,6 @@ import { usePermission } from "../components/permission";
 import { api } from "../lib/api";
 import { loadCapabilities } from "../lib/caller";
 import { isString, type Member, toObject, toText, typeOf } from "../lib/json";
-import { metadata } from "../lib/move";
 import { checkNewPath } from "../lib/paths";
 import { navigate, type Params, type Route } from "../lib/route";
 import { random } from "../lib/session";
@@ -161,7 +160,7 @@ export function NewSecretPage({ route }: { route: Route }) {
     if (!may("secret put")) throw new Error("not saved: choose a path that you may write to");
     // A deleted secret keeps its rule.
     if (managed?.path !== path && may("secret metadata")) {
-      const { managedKeys: keys, currentVersion } = await metadata(path);
+      const { managedKeys: keys, currentVersion } = (await api.findMetadata(path)) ?? {};
       if (keys && currentVersion === 0) {
         setManaged({ path, keys });
         throw new Error("not saved yet: confirm the change to the managed keys");

@@ -3,10 +3,19 @@ import { ActionDialog } from "../components/action-dialog";
 import { Checkbox, Input } from "../components/forms";
 import { usePermission } from "../components/permission";
 import { announceOutcome } from "../components/states";
-import { DestinationExists, move } from "../lib/move";
+import { api, type Schema } from "../lib/api";
+import { destinationOf, planCopy, runCopy, withOutcome } from "../lib/copy";
 import { navigate, type Params } from "../lib/route";
+import { count } from "../lib/text";
 import { ConflictNotice, useConflict } from "./secret-conflict";
 import type { SecretDialogProps } from "./secret-context";
+
+function describeLoss({ destination: { path }, keys: { dropped, managed } }: Schema["CopyStep"]): string {
+  const cause = managed
+    ? `a rotation rule manages ${managed.join(", ")} in ${path}, and applications may fail to log in if you replace that`
+    : `${path} exists and differs`;
+  return dropped ? `${cause}; it would lose ${count(dropped.length, "key")}: ${dropped.join(", ")}` : cause;
+}
 
 export function MoveDialog(props: SecretDialogProps) {
   const { details, capabilities, onClose } = props;
@@ -21,14 +30,23 @@ export function MoveDialog(props: SecretDialogProps) {
       ? "Moving a secret's metadata there requires the level 'owner'."
       : "You may not write to this path.",
   );
-  const run = async ({ overwrite }: Params) => {
-    try {
-      navigate("secret", { path: await conflict.write((cas) => move(path, cas, target, Boolean(overwrite))) });
-      announceOutcome({ title: `Moved from ${path}` });
-    } catch (error) {
-      if (error instanceof DestinationExists) setExists(true);
-      throw error;
+  const move = async (cas: number, overwrite: boolean) => {
+    const destination = destinationOf(path, target);
+    const step = await planCopy({ source: path, destination }, cas, true);
+    if ((step.overwrites || step.keys.managed) && !overwrite) {
+      setExists(true);
+      throw new Error(`nothing was changed: ${describeLoss(step)}`);
     }
+    await runCopy(step);
+    await withOutcome(
+      `version ${cas} was copied to ${destination}, but deleting ${path} failed`,
+      api.deleteVersions({ path, all: true, cas }),
+    );
+    return destination;
+  };
+  const run = async ({ overwrite }: Params) => {
+    navigate("secret", { path: await conflict.write((cas) => move(cas, Boolean(overwrite))) });
+    announceOutcome({ title: `Moved from ${path}` });
   };
   return (
     <ActionDialog

@@ -35,6 +35,12 @@ public final class Routes {
   public static final String SECRETS_DELETE = "/v1/secrets/delete";
   /** {@code POST}, extension: like delete, but restores versions. */
   public static final String SECRETS_UNDELETE = "/v1/secrets/undelete";
+  /** Compares two folders, secrets or versions. */
+  public static final String SECRETS_COMPARE = "/v1/secrets/compare";
+  /** Plans copies and moves. */
+  public static final String SECRETS_COPY_PLAN = "/v1/secrets/copy-plan";
+  /** Parses a {@code .env} file. */
+  public static final String SECRETS_PARSE_ENV = "/v1/secrets/parse-env";
   /** Plans how to undo changes to the secrets in a folder. */
   public static final String SECRETS_UNDO_PLAN = "/v1/secrets/undo-plan";
   /** {@code POST}, extension: like delete, but permanently removes the values. */

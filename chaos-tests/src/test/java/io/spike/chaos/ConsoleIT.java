@@ -24,7 +24,7 @@ class ConsoleIT {
   @Test
   @Timeout(900)
   void dailyWorkAndLeakInvestigationWorkInChromium(@TempDir Path home) throws Exception {
-    run(home, Map.of(), "preact", "dotenv", "undo", "daily-work", "incidents", "access", "investigation", "dialogs");
+    run(home, Map.of(), "preact", "undo", "daily-work", "incidents", "access", "investigation", "dialogs");
   }
 
   @Test

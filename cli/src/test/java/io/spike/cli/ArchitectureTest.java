@@ -72,6 +72,6 @@ class ArchitectureTest {
   /** The launcher adds these libraries only for login and secret diff. */
   @ArchTest
   static final ArchRule ONLY_LOGIN_AND_DIFF_NEED_THE_EXTRA_LIBRARIES = noClasses().that()
-      .haveNameNotMatching(".*\\.(OidcProvider|BrowserFlow|DeviceFlow|CallbackServer|LineDiff)(\\$.*)?").should()
-      .dependOnClassesThat().resideInAnyPackage("com.nimbusds..", "net.minidev..", "com.github.difflib..");
+      .haveNameNotMatching(".*\\.(OidcProvider|BrowserFlow|DeviceFlow|CallbackServer|SecretDiff)(\\$.*)?").should()
+      .dependOnClassesThat().haveNameMatching("(com\\.nimbusds|net\\.minidev|com\\.github\\.difflib|.*\\.LineDiff).*");
 }

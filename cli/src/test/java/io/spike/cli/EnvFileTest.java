@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.connection.ContextConnector;
-import io.spike.cli.env.EnvFile;
+import io.spike.cli.env.ValuesFile;
 import io.spike.cli.line.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +44,7 @@ class EnvFileTest {
         new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
         new PrintStream(err, true, UTF_8), Map.of(), Path.of("/"), false, new ContextConnector());
     Map<String, String> values = new LinkedHashMap<>();
-    EnvFile.read("-", console).forEach((key, value) -> values.put(key, new String(value, UTF_8)));
+    ValuesFile.readEnv("-", console).forEach((key, value) -> values.put(key, new String(value, UTF_8)));
     return values;
   }
 
@@ -155,10 +156,18 @@ class EnvFileTest {
     assertThatThrownBy(() -> read(file)).hasMessage("-: contains no KEY=value lines.");
   }
 
-  /** The console has its own parser, whose test runs the same cases. */
+  /** Any caller of the server can send such a file. A quadratic scan would take many minutes. */
   @Test
-  void resultsMatchConsoleParser() throws Exception {
-    List<RawJson> cases = RawJson.parse(Files.readAllBytes(Path.of("../nexus/console/src/test/web/dotenv-cases.json")))
+  @Timeout(60)
+  void repetitiveLineIsScannedOnce() throws CommandException {
+    String unclosed = "${".repeat(500_000);
+    assertThat(read("K=" + unclosed)).isEqualTo(Map.of("K", unclosed));
+    assertThatThrownBy(() -> read("a:".repeat(500_000) + "a=v")).hasMessageContaining("at most 250 bytes");
+  }
+
+  @Test
+  void edgeCasesGiveTheirRecordedResults() throws Exception {
+    List<RawJson> cases = RawJson.parse(Files.readAllBytes(Path.of("src/test/resources/dotenv-cases.json")))
         .elements();
     assertThat(cases).isNotEmpty();
     for (RawJson each : cases) {

@@ -3,11 +3,11 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.text.DotenvValue;
+import io.spike.api.file.DotenvValue;
 import io.spike.api.text.Template;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
-import io.spike.cli.env.FileFormat;
+import io.spike.cli.env.ValuesFile;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Renderer;
 import io.spike.testkit.Prerequisites;
@@ -92,7 +92,7 @@ class FileFormatsIT {
   void putReadsShellExport() throws Exception {
     export("env", _ -> true);
 
-    assertValues(read(FileFormat.ENV));
+    assertValues(read("env"));
   }
 
   @Test
@@ -108,11 +108,11 @@ class FileFormatsIT {
     try (OutputStream out = Files.newOutputStream(directory.resolve("file"))) {
       properties.store(out, "in ASCII");
     }
-    assertValues(read(FileFormat.PROPERTIES));
+    assertValues(read("properties"));
     try (Writer out = Files.newBufferedWriter(directory.resolve("file"))) {
       properties.store(out, "in UTF-8");
     }
-    assertValues(read(FileFormat.PROPERTIES));
+    assertValues(read("properties"));
   }
 
   @Test
@@ -141,7 +141,7 @@ class FileFormatsIT {
 
     assertValues(run("node", "-p", "JSON.stringify(require('dotenv').parse(require('fs').readFileSync('file')))"));
     assertValues(run("python3", "-c", "import dotenv, json; print(json.dumps(dotenv.dotenv_values('file')))"));
-    assertValues(read(FileFormat.ENV));
+    assertValues(read("env"));
   }
 
   @Test
@@ -171,7 +171,7 @@ class FileFormatsIT {
       Files.writeString(directory.resolve("file"),
           Template.parse(template).render(key -> Objects.requireNonNull(values.get(key))));
       assertValues(run(reader));
-      assertValues(read(FileFormat.of(format, "file")));
+      assertValues(read(format));
     }
   }
 
@@ -188,7 +188,7 @@ class FileFormatsIT {
         secret.formatted("'data': {k: base64.b64encode(v[k].encode()).decode() for k in v}"))) {
       run("python3", "-c", "import base64, json, yaml; v = json.load(open('values', 'rb')); "
           + "yaml.safe_dump(" + document + ", open('file', 'w')); print({})");
-      assertValues(read(FileFormat.YAML));
+      assertValues(read("yaml"));
     }
   }
 
@@ -205,8 +205,8 @@ class FileFormatsIT {
     assertThat(shell.run("secret get a -o file -f " + format)).isEqualTo(new Result(ExitCode.OK, "", ""));
   }
 
-  private Map<String, String> read(FileFormat format) throws Exception {
-    return texts(RawJson.parse(format.read("file", shell.console())));
+  private Map<String, String> read(String format) throws Exception {
+    return texts(RawJson.parse(ValuesFile.read("file", format, shell.console())));
   }
 
   private Map<String, String> readWithCompose(String envFile) throws Exception {

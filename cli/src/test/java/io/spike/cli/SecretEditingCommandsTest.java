@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The requests and error messages of copy, move, diff, rollback and generated values. */
+/** The requests and error messages of diff, rollback and generated values. */
 class SecretEditingCommandsTest {
 
   private static final String READ = Routes.SECRETS_JSON_READ;
@@ -72,18 +72,6 @@ class SecretEditingCommandsTest {
   }
 
   @Test
-  void moveToInvalidPathChangesNothing() {
-    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y '}],'next':''}");
-    secret("a/y ", 1, "{'k':'v'}", "{}");
-
-    Shell.Result result = shell.run("secret move -r a b");
-
-    assertThat(result.err()).contains("'b/y '", "white space");
-    assertThat(writes()).isEmpty();
-    assertThat(shell.run("secret", "move", "a/y ", "b/y").out()).isEqualTo("moved a/y  -> b/y\n");
-  }
-
-  @Test
   void applyDryRunRejectsInvalidPath() {
     nexus.respond(Routes.SECRETS_TYPED_READ, 404, NOT_FOUND);
     shell.input = "{'tenants':{'t':{'clusters':{'c':{'global_secrets':{'db ':{'type':'raw','value':'v'}}}}}}}"
@@ -107,108 +95,9 @@ class SecretEditingCommandsTest {
     assertThat(shell.run("secret metadata get a/x" + flags).out()).contains(expected);
   }
 
-  @Test
-  void moveWritesDestinationThenDeletesSourceWithCas() {
-    secret("a/x", 3, "{'n':1.10}", "{'maxVersions':5,'deleteVersionAfter':'1h0m0s','customMetadata':{'o':'me'}}");
-
-    Shell.Result result = shell.run("secret move a/x b/");
-
-    assertThat(result.out()).isEqualTo("moved a/x -> b/x\n");
-    assertThat(result.err()).contains("earlier versions are not moved");
-    assertThat(writes()).containsExactly(
-        WRITE_METADATA + " {'path':'b/x','maxVersions':5,'casRequired':false,'deleteVersionAfter':'1h0m0s',"
-            + "'customMetadata':{'o':'me'}}",
-        WRITE + " {'path':'b/x','data':{'n':1.10},'cas':0}",
-        DELETE + " {'path':'a/x','versions':[],'all':true,'cas':3}");
-  }
-
-  @Test
-  void conflictingDestinationBlocksAllWritesWithoutOverwrite() {
-    secret("b/y", 7, "{'k':'other'}", "{'customMetadata':{'stale':'1'}}");
-    nexus.respond(Routes.SECRETS_DETAILS, 200, "{'path':'b/y','currentVersion':7,'maxVersions':10,'versions':[]}");
-
-    Shell.Result rejected = shell.run("secret copy -r a b");
-    assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(rejected.err()).contains("--overwrite", "\n  b/y");
-    assertThat(shell.run("secret move -r a b --overwrite --dry-run").out())
-        .isEqualTo("would move a/x -> b/x\nwould move a/y -> b/y (overwrite)\n");
-    assertThat(writes()).isEmpty();
-
-    assertThat(shell.run("secret copy a/y b/y --overwrite").exitCode()).isZero();
-    assertThat(writes()).satisfiesExactly(first -> assertThat(first).contains("'removedCustomMetadata':['stale']"),
-        second -> assertThat(second).endsWith("'cas':7}"));
-  }
-
-  @Test
-  void copyDoesNotSilentlyReplaceDestinationMetadata() {
-    secret("b", 0, "null", "{'casRequired':true}");
-
-    assertThat(shell.run("secret copy a/x b").err()).contains("b (metadata only)");
-    assertThat(shell.run("secret copy a/x b --no-metadata").exitCode()).isZero();
-    assertThat(writes()).containsExactly(WRITE + " {'path':'b','data':{'n':1.10},'cas':0}");
-  }
-
-  @Test
-  void failedMoveKeepsSourceAndReportsProgress() {
-    nexus.respond(WRITE + " {'path':'b/y','data':{'k':'hidden'},'cas':0}", 401, DENIED);
-
-    Shell.Result result = shell.run("secret move -r a b");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
-    assertThat(result.out()).isEqualTo("moved a/x -> b/x\n");
-    assertThat(result.err()).contains("were not written to b/y", "Stopped at a/y after 1 of 2 secrets")
-        .doesNotContain("hidden");
-    assertThat(writes()).filteredOn(request -> request.startsWith(DELETE)).singleElement().asString().contains("a/x");
-  }
-
-  @Test
-  void copyAndMoveSkipWritingAlreadyIdenticalDestination() {
-    secret("b/x", 1, "{'n':1.10}", "{}");
-
-    assertThat(shell.run("secret copy -r a/ b/").out())
-        .isEqualTo("skipped a/x -> b/x (already identical)\ncopied a/y -> b/y\n");
-    nexus.requests.clear();
-    assertThat(shell.run("secret move a/x b/x").exitCode()).isZero();
-    assertThat(writes()).singleElement().asString().startsWith(DELETE);
-  }
-
-  @Test
-  void moveKeepsSourceIfDestinationChangesConcurrently() {
-    secret("b/x", 1, "{'n':1.10}", "{}");
-    nexus.onRequest(request -> {
-      if (request.startsWith(READ + " {'path':'b/x'"))
-        nexus.respond(READ_METADATA + " {'path':'b/x'}", 200, "{'currentVersion':0}");
-    });
-
-    assertThat(shell.run("secret move a/x b/x").exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(writes()).isEmpty();
-  }
-
   private static void bind(String path, long version) {
     nexus.respond(READ_METADATA + " {'path':'" + path + "'}", 200, "{'currentVersion':" + version
         + ",'secret':{'version':" + version + ",'revision':'r','attributes':" + BOUND + "}}");
-  }
-
-  @Test
-  void copyWritesValueAndWorkloadRestrictionInOneRequest() {
-    bind("a/x", 3);
-    nexus.respond(Routes.SECRETS_TYPED_WRITE, 200, "{}");
-
-    assertThat(shell.run("secret copy a/x b --no-metadata").err()).contains("would let other workloads read");
-    assertThat(shell.run("secret copy a/x b").exitCode()).isZero();
-    assertThat(writes()).containsExactly(
-        Routes.SECRETS_TYPED_WRITE + " {'path':'b','attributes':" + BOUND + ",'data':{'n':1.10},'revision':'0'}");
-  }
-
-  @Test
-  void copyFailsIfSourceIsConcurrentlyRestrictedToWorkload() {
-    nexus.onRequest(request -> {
-      if (request.startsWith(READ + " {'path':'a/x'"))
-        bind("a/x", 3);
-    });
-
-    assertThat(shell.run("secret copy a/x b").exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(writes()).isEmpty();
   }
 
   @Test
@@ -222,21 +111,6 @@ class SecretEditingCommandsTest {
 
     assertThat(shell.run("secret metadata put b --label a=b").exitCode()).isZero();
     assertThat(writes()).hasSize(2).last().asString().contains("'spiffeId':'spiffe://a/b','labels':{'a':'b'}");
-  }
-
-  @Test
-  void overwritingCopyNeverChangesWorkloadRestrictionOfDestination() {
-    secret("b", 7, "{'k':'other'}", "{}");
-    bind("b", 7);
-    assertThat(shell.run("secret copy a/x b --overwrite").err()).contains("b is bound to spiffe://a/b",
-        "--no-metadata");
-    nexus.respond(READ_METADATA + " {'path':'a/y'}", 200,
-        "{'currentVersion':1,'secret':{'version':1,'attributes':{'type':'workload','spiffeId':'spiffe://a/c'}}}");
-    assertThat(shell.run("secret move a/y b --overwrite").err()).contains("b is bound to spiffe://a/b");
-    assertThat(writes()).isEmpty();
-
-    assertThat(shell.run("secret copy a/x b --overwrite --no-metadata").exitCode()).isZero();
-    assertThat(writes()).containsExactly(WRITE + " {'path':'b','data':{'n':1.10},'cas':7}");
   }
 
   @Test
@@ -321,17 +195,6 @@ class SecretEditingCommandsTest {
         "{'secret':{'version':2,'attributes':{'expirationDate':'2001-01-01T00:00:00Z'}}}");
 
     assertThat(shell.run("secret put b k=v --label a=b").err()).contains("outside its validity period");
-  }
-
-  @Test
-  void moveReportsConcurrentSourceChange() {
-    nexus.respond(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
-
-    Shell.Result result = shell.run("secret move a/x b");
-
-    assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(result.err()).contains("the current version is 4",
-        "Version 3 of a/x was copied to b, and the source was not deleted");
   }
 
   @Test

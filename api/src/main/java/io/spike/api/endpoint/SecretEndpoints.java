@@ -2,6 +2,10 @@ package io.spike.api.endpoint;
 
 import io.spike.api.CacheWatchLine;
 import io.spike.api.CacheWatchRequest;
+import io.spike.api.CompareRequest;
+import io.spike.api.CompareResponse;
+import io.spike.api.CopyPlanRequest;
+import io.spike.api.CopyPlanResponse;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.GetSecretAnswer;
@@ -15,6 +19,8 @@ import io.spike.api.ListNamesRequest;
 import io.spike.api.ListSecretsAnswer;
 import io.spike.api.OfflineCopyRequest;
 import io.spike.api.OfflineCopyResponse;
+import io.spike.api.ParseEnvRequest;
+import io.spike.api.ParseEnvResponse;
 import io.spike.api.PutSecretRequest;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.ReadMetadataRequest;
@@ -136,6 +142,25 @@ public final class SecretEndpoints {
    */
   public static final Endpoint<UndoPlanRequest, UndoPlanResponse> PLAN_UNDO = Endpoint
       .read(Routes.SECRETS_UNDO_PLAN, UndoPlanRequest.class, UndoPlanResponse.class, "secret names");
+
+  /**
+   * Compare two folders, secrets or versions, one page at a time. No value is returned, but each one that is compared needs the
+   * permission to read it, and is recorded as a read. A page can be empty even if more pages follow.
+   */
+  public static final Endpoint<CompareRequest, CompareResponse> COMPARE = Endpoint
+      .read(Routes.SECRETS_COMPARE, CompareRequest.class, CompareResponse.class, "secret names").fromNearestNode();
+
+  /**
+   * Plan copies or moves, which the caller carries out with ordinary requests. Changes nothing. It needs the permission to read
+   * the metadata of both paths. If it compares values, it also needs the permission to read them, and is recorded as those reads.
+   */
+  public static final Endpoint<CopyPlanRequest, CopyPlanResponse> PLAN_COPY = Endpoint
+      .read(Routes.SECRETS_COPY_PLAN, CopyPlanRequest.class, CopyPlanResponse.class, "secret names");
+
+  /** Parse a {@code .env} file as the CLI does. Nothing is stored or recorded. */
+  public static final Endpoint<ParseEnvRequest, ParseEnvResponse> PARSE_ENV = Endpoint
+      .read(Routes.SECRETS_PARSE_ENV, ParseEnvRequest.class, ParseEnvResponse.class, "capabilities read")
+      .fromNearestNode();
 
   /** Permanently remove the values of versions and return the new current version. */
   public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> DESTROY_VERSIONS = Endpoint

@@ -1,4 +1,4 @@
-/** Parsing and printing of sizes, durations, {@code .env} files and untrusted text. */
+/** Parsing and printing of sizes, durations and untrusted text. */
 @NullMarked
 package io.spike.api.text;
 

@@ -1,5 +1,6 @@
 package io.spike.cli.env;
 
+import io.spike.api.file.FileFormat;
 import io.spike.api.secret.Validation;
 import io.spike.api.text.ShellWord;
 import io.spike.api.text.Utf8;

@@ -3,6 +3,8 @@ package io.spike.cli.env;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.file.FileFormat;
+import io.spike.api.file.FileText;
 import io.spike.api.secret.Validation;
 import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
@@ -39,8 +41,8 @@ final class PropertiesFile {
     String text = TextFile.requireDecrypted(name, TextFile.read(name, console));
     Matcher separator = DOCUMENT_SEPARATOR.matcher(text);
     if (separator.find())
-      throw TextFile.syntaxError(name, text, separator.start(),
-          "a second document starts here; use a file for each document");
+      throw TextFile.usageError(FileText.syntaxError(name, text, separator.start(),
+          "a second document starts here; use a file for each document"));
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (Map.Entry<String, String> entry : load(name, text)) {
       String key = entry.getKey();

@@ -1,7 +1,7 @@
 package io.spike.cli.env;
 
 import io.spike.api.SecretValues;
-import io.spike.api.text.DotenvValue;
+import io.spike.api.file.DotenvValue;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;

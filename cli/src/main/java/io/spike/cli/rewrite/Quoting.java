@@ -2,7 +2,7 @@ package io.spike.cli.rewrite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.text.DotenvValue;
+import io.spike.api.file.DotenvValue;
 import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.text.Template;
 import io.spike.cli.command.Console;
-import io.spike.cli.env.EnvFile;
+import io.spike.cli.env.ValuesFile;
 import io.spike.cli.env.SecretEnvironment;
 import io.spike.cli.env.VariableNames;
 import io.spike.cli.io.TextFile;
@@ -223,7 +223,7 @@ final class SelectionFlags {
     if (!name.equals("-") && Files.notExists(console.directory().resolve(name), LinkOption.NOFOLLOW_LINKS))
       console.notice("'" + name + "' does not exist, so nothing is overridden");
     else
-      EnvFile.read(name, console).forEach((key, value) -> overrides.put(key, new String(value, UTF_8)));
+      ValuesFile.readEnv(name, console).forEach((key, value) -> overrides.put(key, new String(value, UTF_8)));
     return overrides;
   }
 }

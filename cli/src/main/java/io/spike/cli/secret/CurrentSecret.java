@@ -12,7 +12,6 @@ import io.spike.api.secret.Validation;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
@@ -57,26 +56,9 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
     }
   }
 
-  /**
-   * Whether the newest version is deleted or has expired while an older one is live. Go SPIKE's clients may read that
-   * one, and all others can by its number.
-   */
-  static boolean hasOnlyOlderVersions(SpikeClient client, String path, ReadMetadataResponse metadata) {
-    return metadata.newestVersion() > metadata.currentVersion()
-        && (metadata.currentVersion() != 0 || hasLiveVersion(client, path));
-  }
-
   /** Whether reads return an older version because the newest is deleted, as they do below feature level 8. */
   public static boolean fallsBack(ReadMetadataResponse metadata) {
     return metadata.currentVersion() != 0 && metadata.newestVersion() > metadata.currentVersion();
-  }
-
-  /** A copy would publish the older version, which may have been replaced because it had leaked. */
-  static void requireNoFallback(String source, ReadMetadataResponse metadata) throws CommandException {
-    if (fallsBack(metadata))
-      throw new CommandException(ExitCode.NOT_FOUND, "Nothing was changed: the newest version of " + source
-          + " is deleted. First run 'spike secret undelete --versions " + metadata.newestVersion()
-          + "', 'spike secret rollback' or 'spike secret delete --all' on it.");
   }
 
   static boolean hasLiveVersion(SpikeClient client, String path) {

@@ -18,11 +18,7 @@ final class DroppedKeys {
 
   /** Empty also if the caller may not read the secret. */
   static List<String> currentKeys(SecretDetails details) {
-    return keysOf(details, details.currentVersion());
-  }
-
-  static List<String> keysOf(SecretDetails details, long number) {
-    return details.versions().stream().filter(version -> version.number() == number)
+    return details.versions().stream().filter(version -> version.number() == details.currentVersion())
         .flatMap(version -> version.keys().stream()).toList();
   }
 

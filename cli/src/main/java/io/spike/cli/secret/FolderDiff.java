@@ -1,5 +1,12 @@
 package io.spike.cli.secret;
 
+import io.spike.api.CompareRequest;
+import io.spike.api.CompareResponse;
+import io.spike.api.CompareResponse.Key;
+import io.spike.api.CompareResponse.Pair;
+import io.spike.api.CompareResponse.State;
+import io.spike.api.ListKeysResponse.SecretKeys;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
@@ -10,15 +17,16 @@ import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
-import io.spike.cli.secret.FolderComparison.Findings;
-import io.spike.cli.secret.FolderComparison.Side;
 import io.spike.client.SpikeClient;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** {@code spike secret diff -r}: prints a {@link FolderComparison} side by side. */
+/** {@code spike secret diff -r}: prints the server's comparison of two folders side by side. */
 record FolderDiff(String from, String to, boolean comparesValues, Format format,
     Console console) implements ClusterVerb.Call {
 
@@ -35,65 +43,88 @@ record FolderDiff(String from, String to, boolean comparesValues, Format format,
     return new FolderDiff(from, to, !parsed.has(KEYS_ONLY), Format.of(parsed), console);
   }
 
+  private record Difference(Pair pair, Key key) {}
+
   @Override
   public int run(SpikeClient client) throws CommandException {
-    Findings findings = new FolderComparison(client, FolderKeys.list(client, from, "comparing", console),
-        FolderKeys.list(client, to, "comparing", console), comparesValues).run();
-    if (findings.secrets().isEmpty())
+    List<Pair> pairs = new ArrayList<>();
+    Set<String> gaps = new LinkedHashSet<>();
+    long pending = 0;
+    List<String> after = List.of();
+    do {
+      CompareResponse page = client.call(SecretEndpoints.COMPARE,
+          new CompareRequest(from, to, comparesValues, List.of(), after));
+      pairs.addAll(page.secrets());
+      gaps.addAll(page.gaps());
+      pending += page.pendingSecrets();
+      after = page.next();
+    } while (!after.isEmpty());
+    FolderOperations.reportRotatorSecrets((int) pending, "comparing", console);
+    if (pairs.isEmpty())
       throw new CommandException(ExitCode.NOT_FOUND, "No secrets that you may list were found under " + from + " or "
           + to + ". To compare two secrets, omit -r.");
-    new Renderer(console.out(), format).print(document(findings), () -> print(findings));
+    List<Difference> differences = pairs.stream().flatMap(pair -> pair.keys().stream()
+        .filter(key -> key.state() != State.SAME && key.state() != State.NOT_COMPARED)
+        .map(key -> new Difference(pair, key))).toList();
+    new Renderer(console.out(), format).print(document(pairs, differences, gaps),
+        () -> print(pairs.size(), differences, gaps.isEmpty()));
     console.flush();
-    findings.gaps().forEach(gap -> console.notice("not compared: " + gap));
-    if (!findings.gaps().isEmpty())
+    gaps.forEach(gap -> console.notice("not compared: " + gap));
+    if (!gaps.isEmpty())
       return ExitCode.INCOMPLETE;
-    return findings.differences().isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+    return differences.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
   }
 
-  private Fields document(Findings findings) {
-    List<Fields> differences = findings.differences().stream()
-        .map(each -> new Fields().add("secret", each.secret()).add("key", each.key()).add("from", state(each.from()))
-            .add("to", state(each.to())).add("fromLines", each.from().lines()).add("toLines", each.to().lines()))
+  private Fields document(List<Pair> pairs, List<Difference> differences, Set<String> gaps) {
+    List<Fields> rows = differences.stream()
+        .map(each -> new Fields().add("secret", each.pair.name()).add("key", each.key.name())
+            .add("from", state(each.key, State.ONLY_IN_SOURCE)).add("to", state(each.key, State.ONLY_IN_DESTINATION))
+            .add("fromLines", each.key.fromLines()).add("toLines", each.key.toLines()))
         .toList();
-    List<Fields> versions = findings.secrets().entrySet().stream().map(each -> new Fields()
-        .add("secret", each.getKey()).add("from", each.getValue().from()).add("to", each.getValue().to())).toList();
-    return new Fields().add("from", from).add("to", to).add("keysOnly", !comparesValues)
-        .add("complete", findings.gaps().isEmpty()).add("differences", differences).add("notCompared", findings.gaps())
-        .add("versions", versions);
+    List<Fields> versions = pairs.stream().map(pair -> new Fields().add("secret", pair.name())
+        .add("from", version(pair.from())).add("to", version(pair.to()))).toList();
+    return new Fields().add("from", from).add("to", to).add("keysOnly", !comparesValues).add("complete", gaps.isEmpty())
+        .add("differences", rows).add("notCompared", List.copyOf(gaps)).add("versions", versions);
   }
 
-  private void print(Findings findings) {
-    if (!findings.differences().isEmpty()) {
+  private void print(int secretCount, List<Difference> differences, boolean isComplete) {
+    if (!differences.isEmpty()) {
       Table table = new Table("SECRET", "KEY", Printable.line(from), Printable.line(to), "VERSIONS");
-      findings.differences().forEach(each -> table.row(each.secret(),
-          Objects.requireNonNullElse(each.key(), "(whole secret)"), describe(each.from()), describe(each.to()),
-          describe(Objects.requireNonNull(findings.secrets().get(each.secret())))));
+      differences.forEach(each -> table.row(each.pair.name(),
+          Objects.requireNonNullElse(each.key.name(), "(whole secret)"),
+          state(each.key, State.ONLY_IN_SOURCE) + describe(each.key.fromLines()),
+          state(each.key, State.ONLY_IN_DESTINATION) + describe(each.key.toLines()),
+          describeVersion(each.pair.from()) + ", " + describeVersion(each.pair.to())));
       table.print(console.out());
     }
-    if (!findings.gaps().isEmpty())
+    if (!isComplete)
       console.out().println("The comparison is incomplete.");
-    else if (findings.differences().isEmpty())
+    else if (differences.isEmpty())
       console.out().println("Both folders have the same " + (comparesValues ? "keys and values" : "keys") + " in "
-          + FolderOperations.formatSecretCount(findings.secrets().size()) + ".");
+          + FolderOperations.formatSecretCount(secretCount) + ".");
     if (!comparesValues)
       console.out().println("Values were not compared.");
   }
 
-  private static String state(Side side) {
-    return side.state().name().toLowerCase(Locale.ROOT);
+  /** @param onlyHere the state of a key that only this side has */
+  private static String state(Key key, State onlyHere) {
+    return key.state() == State.DIFFERS ? "differs" : key.state() == onlyHere ? "present" : "missing";
   }
 
-  private static String describe(FolderComparison.Versions versions) {
-    return (versions.from() == 0 ? "-" : versions.from()) + ", " + (versions.to() == 0 ? "-" : versions.to());
+  private static long version(@Nullable SecretKeys secret) {
+    return secret == null ? 0 : secret.version();
   }
 
-  private static String describe(Side side) {
-    List<Integer> lines = side.lines();
+  private static String describeVersion(@Nullable SecretKeys secret) {
+    return version(secret) == 0 ? "-" : String.valueOf(version(secret));
+  }
+
+  private static String describe(List<Long> lines) {
     if (lines.isEmpty())
-      return state(side);
+      return "";
     if (lines.size() > MAX_LINE_NUMBERS)
-      return state(side) + " in " + lines.size() + " lines";
-    return state(side) + (lines.size() == 1 ? " in line " : " in lines ")
+      return " in " + lines.size() + " lines";
+    return (lines.size() == 1 ? " in line " : " in lines ")
         + lines.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 }

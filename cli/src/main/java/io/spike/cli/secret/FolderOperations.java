@@ -89,11 +89,14 @@ public final class FolderOperations {
   /** Removes what the rotation controller is working on; {@code action} is for the notice, such as "exporting". */
   public static List<String> withoutRotatorSecrets(String folder, List<String> paths, String action, Console console) {
     List<String> kept = paths.stream().filter(path -> !PendingPaths.isEnclosedBy(folder, path)).toList();
-    if (kept.size() < paths.size())
-      console
-          .notice("not " + action + " " + formatSecretCount(paths.size() - kept.size()) + " in " + PendingPaths.FOLDER
-              + ", where the rotation controller keeps pending values");
+    reportRotatorSecrets(paths.size() - kept.size(), action, console);
     return kept;
+  }
+
+  static void reportRotatorSecrets(int skipped, String action, Console console) {
+    if (skipped > 0)
+      console.notice("not " + action + " " + formatSecretCount(skipped) + " in " + PendingPaths.FOLDER
+          + ", where the rotation controller keeps pending values");
   }
 
   /** A request ID identifies one write, and these commands make several. */

@@ -1,5 +1,7 @@
 package io.spike.cli.secret;
 
+import io.spike.api.CopyPlanRequest;
+import io.spike.api.CopyStep;
 import io.spike.api.ListKeysResponse;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.UndoAdvice;
@@ -8,9 +10,8 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code spike secret copy --key}. Every destination is checked before the first write. */
 record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console console) {
@@ -22,9 +23,7 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
   }
 
   int copySecret(SpikeClient client, String source, String destination) throws CommandException {
-    try (KeyCopyPlan plan = KeyCopyPlan.plan(client, source, destination, reviewed, keys())) {
-      execute(client, List.of(plan));
-    }
+    execute(client, List.of(reviewed.toCopy(source, destination, keys())));
     return ExitCode.OK;
   }
 
@@ -34,65 +33,71 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
     boolean isComplete = folder.isComplete();
     if (!isComplete)
       console.notice("not copied: " + from + " may have secrets that you may not list");
-    Map<String, List<String>> keysBySource = new LinkedHashMap<>();
+    List<CopyPlanRequest.Copy> copies = new ArrayList<>();
     for (ListKeysResponse.SecretKeys secret : folder.secrets().values()) {
       List<String> found = keys().stream().filter(secret.keys()::contains).toList();
       if (!found.isEmpty())
-        keysBySource.put(secret.path(), found);
+        copies.add(reviewed.toCopy(secret.path(), SecretCopy.destination("copy", secret.path(), from, to), found));
       if (secret.keysHidden()) {
         console.notice("not copied: you may not see the keys of " + secret.path());
         isComplete = false;
       }
     }
-    KeyCopyPlan.requireKeys(from, keys(), keysBySource.values().stream().flatMap(List::stream).toList());
-    List<KeyCopyPlan> plans = new ArrayList<>();
-    try {
-      for (Map.Entry<String, List<String>> source : keysBySource.entrySet()) {
-        plans.add(KeyCopyPlan.plan(client, source.getKey(), SecretCopy.destination("copy", source.getKey(), from, to),
-            reviewed, source.getValue()));
-      }
-      execute(client, plans);
-    } finally {
-      plans.forEach(KeyCopyPlan::close);
-    }
+    requireNoneMissing(from,
+        DroppedKeys.between(keys(), copies.stream().flatMap(copy -> copy.keys().stream()).toList()));
+    execute(client, copies);
     return isComplete ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 
-  private void execute(SpikeClient client, List<KeyCopyPlan> plans) throws CommandException {
-    List<String> conflicts = plans.stream().filter(plan -> !plan.replaced().isEmpty())
-        .map(plan -> plan.destination() + ": " + String.join(", ", plan.replaced())).toList();
+  /** @param source a secret or a folder */
+  private static void requireNoneMissing(String source, List<String> missing) throws CommandException {
+    if (!missing.isEmpty())
+      throw new CommandException(ExitCode.NOT_FOUND,
+          "Nothing was changed: these keys were not found in " + source + ": "
+          // The user may have written key=value, as for a put.
+              + missing.stream().map(key -> key.replaceFirst("(?s)=.*", "=...")).collect(Collectors.joining(", "))
+              + ". Names are case-sensitive; repeat " + KEY + " for each.");
+  }
+
+  private void execute(SpikeClient client, List<CopyPlanRequest.Copy> copies) throws CommandException {
+    List<CopyStep> steps = CopyPlan.fetch(client, copies, false, true);
+    for (CopyStep step : steps) {
+      requireNoneMissing(reviewed.describeSource(step.source().path()), step.keys().missing());
+    }
+    List<String> conflicts = steps.stream().filter(CopyStep::overwrites)
+        .map(step -> step.destination().path() + ": " + String.join(", ", step.keys().replaced())).toList();
     if (!conflicts.isEmpty() && !parsed.has(SecretCopy.OVERWRITE) && reviewed.destination().isEmpty())
       throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: these keys exist with other values. Use "
           + SecretCopy.OVERWRITE + " to replace them; all other keys are kept.", conflicts);
-    ManagedKeys.confirm(parsed, console, plans.stream().flatMap(plan -> plan.managedKeyWarning().stream()).toList());
+    CopyPlan.review(steps, parsed, console);
     boolean isDryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     List<String> written = new ArrayList<>();
-    for (int done = 0; done < plans.size(); done++) {
-      KeyCopyPlan plan = plans.get(done);
+    for (int done = 0; done < steps.size(); done++) {
+      CopyStep step = steps.get(done);
       String warning;
       try {
-        warning = isDryRun || plan.changed().isEmpty() ? "" : plan.write(client);
+        warning = isDryRun || step.write() == null ? "" : new CopyRun(client, step).copy();
       } catch (CommandException e) {
         undo.print(written);
-        throw plans.size() > 1 ? FolderOperations.stoppedAtError(e, plan.source(), done, plans.size()) : e;
+        throw steps.size() > 1 ? FolderOperations.stoppedAtError(e, step.source().path(), done, steps.size()) : e;
       }
-      console.out().println(describe(plan, isDryRun));
+      console.out().println(describe(step, isDryRun));
       console.flush();
-      reviewed.reportNewerVersion(console, plan.source(), plan.sourceMetadata());
+      reviewed.reportNewerVersion(console, step.source());
       if (!warning.isEmpty())
-        console.notice(plan.destination() + ": " + warning);
-      if (!isDryRun && !plan.changed().isEmpty())
-        written.add(plan.destination());
+        console.notice(step.destination().path() + ": " + warning);
+      if (!isDryRun && step.write() != null)
+        written.add(step.destination().path());
     }
     undo.print(written);
   }
 
-  private String describe(KeyCopyPlan plan, boolean isDryRun) {
-    String paths = reviewed.describeSource(plan.source()) + " -> " + plan.destination();
-    if (plan.changed().isEmpty())
+  private String describe(CopyStep step, boolean isDryRun) {
+    String paths = reviewed.describeSource(step.source().path()) + " -> " + step.destination().path();
+    if (step.write() == null)
       return (isDryRun ? "would skip " : "skipped ") + paths + " (the keys are already identical)";
-    return (isDryRun ? "would copy " : "copied ") + String.join(", ", plan.changed()) + ": " + paths
-        + (plan.destinationMetadata().currentVersion() == 0 ? " (new secret)" : " (other keys kept)");
+    return (isDryRun ? "would copy " : "copied ") + String.join(", ", step.keys().copied()) + ": " + paths
+        + (step.destination().version() == 0 ? " (new secret)" : " (other keys kept)");
   }
 }

@@ -1,12 +1,13 @@
 package io.spike.cli.secret;
 
-import io.spike.api.ReadMetadataResponse;
+import io.spike.api.CopyPlanRequest;
+import io.spike.api.SecretInfo;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -38,23 +39,8 @@ record ReviewedVersions(long source, OptionalLong destination) {
     return new ReviewedVersions(source, SecretArguments.cas(parsed));
   }
 
-  /** The version to copy. Throws if that is the current one, and there is none. */
-  long selectSource(String path, ReadMetadataResponse metadata) throws CommandException {
-    if (source != 0)
-      return source;
-    if (metadata.currentVersion() == 0)
-      throw new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
-          + " has no current version. For a folder, use " + FolderOperations.RECURSIVE + ".");
-    CurrentSecret.requireNoFallback(path, metadata);
-    return metadata.currentVersion();
-  }
-
-  void requireDestination(String path, ReadMetadataResponse metadata) throws CommandException {
-    long current = metadata.currentVersion();
-    if (destination.isPresent() && destination.getAsLong() != current)
-      throw new CommandException(ExitCode.CONFLICT,
-          "Nothing was changed: " + path + (current == 0 ? " has no current version" : " is at version " + current)
-              + ", but " + CAS + " is " + destination.getAsLong() + ". Compare again with 'spike secret diff'.");
+  CopyPlanRequest.Copy toCopy(String from, String to, List<String> keys) {
+    return new CopyPlanRequest.Copy(from, to, source, destination, keys);
   }
 
   /** The source as the output names it. */
@@ -62,8 +48,8 @@ record ReviewedVersions(long source, OptionalLong destination) {
     return source == 0 ? path : path + " (version " + source + ")";
   }
 
-  void reportNewerVersion(Console console, String path, ReadMetadataResponse metadata) {
-    if (source != 0 && metadata.currentVersion() > source)
-      console.notice(path + " has a newer version, " + metadata.currentVersion() + ", which is not copied");
+  void reportNewerVersion(Console console, SecretInfo secret) {
+    if (source != 0 && secret.version() > source)
+      console.notice(secret.path() + " has a newer version, " + secret.version() + ", which is not copied");
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.CopyStep;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.secret.DeletionId;
 import io.spike.api.secret.Validation;
@@ -14,7 +15,6 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,96 +135,85 @@ public final class SecretCopy extends ClusterVerb {
 
   private int run(SpikeClient client, Map<String, String> destinations, ReviewedVersions reviewed,
       ParsedArguments parsed, Console console) throws CommandException {
-    // Metadata has no versions, so no review of a version has covered it.
-    boolean withMetadata = !parsed.has(NO_METADATA) && reviewed.source() == 0;
-    List<SecretCopyPlan> plans = new ArrayList<>();
-    for (Map.Entry<String, String> pair : destinations.entrySet()) {
-      plans.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), reviewed, withMetadata));
-    }
-    for (SecretCopyPlan plan : plans) {
-      if (isMove && plan.sourceMetadata().rotation() != null)
-        throw CommandException
-            .usage("nothing was moved: " + plan.source() + " has a rotation rule, which applies to its "
-                + "path. Remove it with 'spike secret rotation delete', and set it again at the destination.");
-      if (isMove && !plan.sourceMetadata().managedKeys().isEmpty())
-        throw CommandException.usage("nothing was moved: the rotation rule of another secret writes derived keys to "
-            + plan.source() + ". Change that rule first with 'spike secret rotation set'.");
-    }
-    List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
-        .map(plan -> plan.destination() + describeConflict(plan))
+    List<CopyStep> steps = CopyPlan.fetch(client,
+        destinations.entrySet().stream().map(pair -> reviewed.toCopy(pair.getKey(), pair.getValue(), List.of()))
+            .toList(),
+        isMove, parsed.has(NO_METADATA));
+    List<String> conflicts = steps.stream().filter(CopyStep::overwrites)
+        .map(step -> step.destination().path() + describeConflict(step))
         .toList();
     // A version number says nothing about older versions or metadata at a path that has no current version.
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE) && reviewed.destination().orElse(0) == 0)
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them."
-              + (isMove || plans.stream().allMatch(plan -> plan.droppedKeys().isEmpty())
+              + (isMove || steps.stream().allMatch(step -> step.keys().dropped().isEmpty())
                   ? ""
                   : " To copy some keys and keep the others, use " + KeyCopy.KEY + "."),
           conflicts);
-    if (plans.stream().anyMatch(SecretCopyPlan::omitsNonSecretKeys))
+    if (steps.stream().anyMatch(CopyStep::omitsNonSecretKeys))
       console.notice(
           "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");
-    ManagedKeys.confirm(parsed, console, plans.stream().filter(plan -> !plan.identical())
-        .flatMap(plan -> ManagedKeys.warning(plan.destination(), plan.destinationMetadata().managedKeys()).stream())
-        .toList());
+    CopyPlan.review(steps, parsed, console);
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     DeletionId deletion = DeletionId.random();
-    for (int done = 0; done < plans.size(); done++) {
-      SecretCopyPlan plan = plans.get(done);
+    for (int done = 0; done < steps.size(); done++) {
+      CopyStep step = steps.get(done);
       try {
-        if (!dryRun)
-          plan.copy(client, warning -> console.notice(plan.destination() + ": " + warning));
+        CopyRun run = new CopyRun(client, step);
+        String warning = dryRun ? "" : run.copy();
+        if (!warning.isEmpty())
+          console.notice(step.destination().path() + ": " + warning);
         if (!dryRun && isMove)
-          plan.deleteSource(FolderOperations.forDelete(client, deletion));
+          run.deleteSource(deletion);
       } catch (CommandException e) {
         if (done > 0)
-          undo.print(changedPaths(plans));
+          undo.print(changedPaths(steps));
         throw parsed.has(FolderOperations.RECURSIVE)
-            ? FolderOperations.stoppedAtError(e, plan.source(), done, plans.size())
+            ? FolderOperations.stoppedAtError(e, step.source().path(), done, steps.size())
             : e;
       }
-      console.out().println(describe(plan, dryRun));
+      console.out().println(describe(step, reviewed, dryRun));
       console.out().flush();
-      reviewed.reportNewerVersion(console, plan.source(), plan.sourceMetadata());
-      warnAboutDroppedKeys(plan, dryRun, console);
+      reviewed.reportNewerVersion(console, step.source());
+      warnAboutDroppedKeys(step, dryRun, console);
     }
-    if (isMove && plans.stream().anyMatch(plan -> plan.sourceMetadata().currentVersion() > 1))
+    if (isMove && steps.stream().anyMatch(step -> step.version() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
     if (!dryRun && (isMove || parsed.has(FolderOperations.RECURSIVE) || !conflicts.isEmpty()))
-      undo.print(changedPaths(plans));
+      undo.print(changedPaths(steps));
     return ExitCode.OK;
   }
 
-  private List<String> changedPaths(List<SecretCopyPlan> plans) {
-    return Stream.concat(plans.stream().filter(plan -> !plan.identical()).map(SecretCopyPlan::destination),
-        plans.stream().filter(_ -> isMove).map(SecretCopyPlan::source)).toList();
+  private List<String> changedPaths(List<CopyStep> steps) {
+    return Stream.concat(steps.stream().filter(step -> step.write() != null).map(step -> step.destination().path()),
+        steps.stream().filter(_ -> isMove).map(step -> step.source().path())).toList();
   }
 
-  private String describe(SecretCopyPlan plan, boolean dryRun) {
-    String action = plan.identical() && !isMove
+  private String describe(CopyStep step, ReviewedVersions reviewed, boolean dryRun) {
+    String action = step.write() == null && !isMove
         ? dryRun ? "would skip" : "skipped"
         : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
-    return action + " " + plan.reviewed().describeSource(plan.source()) + " -> " + plan.destination()
-        + (plan.identical() ? " (already identical)" : plan.overwrites() ? " (overwrite)" : "");
+    return action + " " + reviewed.describeSource(step.source().path()) + " -> " + step.destination().path()
+        + (step.write() == null ? " (already identical)" : step.overwrites() ? " (overwrite)" : "");
   }
 
-  private static String describeConflict(SecretCopyPlan plan) {
-    if (plan.destinationMetadata().currentVersion() != 0)
-      return describeLoss(plan);
-    return plan.replacesOlderVersion() ? " (an older version is still live)" : " (metadata only)";
+  private static String describeConflict(CopyStep step) {
+    if (step.destination().version() != 0)
+      return describeLoss(step);
+    return step.replacesOlderVersion() ? " (an older version is still live)" : " (metadata only)";
   }
 
-  private static String describeLoss(SecretCopyPlan plan) {
-    return plan.droppedKeys().isEmpty() ? "" : " would lose these keys: " + String.join(", ", plan.droppedKeys());
+  private static String describeLoss(CopyStep step) {
+    return step.keys().dropped().isEmpty() ? "" : " would lose these keys: " + String.join(", ", step.keys().dropped());
   }
 
-  private static void warnAboutDroppedKeys(SecretCopyPlan plan, boolean dryRun, Console console) {
+  private static void warnAboutDroppedKeys(CopyStep step, boolean dryRun, Console console) {
     if (!dryRun)
-      DroppedKeys.warn(console, "the new version of " + plan.destination(), plan.droppedKeys(),
-          "to undo, run 'spike secret rollback " + ShellWord.of(plan.destination()) + " -v "
-              + plan.destinationMetadata().currentVersion() + "'");
-    else if (!plan.droppedKeys().isEmpty())
-      console.notice(plan.destination() + describeLoss(plan));
+      DroppedKeys.warn(console, "the new version of " + step.destination().path(), step.keys().dropped(),
+          "to undo, run 'spike secret rollback " + ShellWord.of(step.destination().path()) + " -v "
+              + step.destination().version() + "'");
+    else if (!step.keys().dropped().isEmpty())
+      console.notice(step.destination().path() + describeLoss(step));
   }
 }

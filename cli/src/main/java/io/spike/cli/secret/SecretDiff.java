@@ -2,6 +2,7 @@ package io.spike.cli.secret;
 
 import io.spike.api.AsOf;
 import io.spike.api.SecretVersion;
+import io.spike.api.text.LineDiff;
 import io.spike.api.text.Printable;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
@@ -148,7 +149,10 @@ public final class SecretDiff extends ClusterVerb {
     out.println("--- " + describe(from));
     out.println("+++ " + describe(to));
     for (KeyChange change : changes) {
-      List<LineDiff.ChangedLine> lines = showValues ? LineDiff.between(change.from, change.to) : List.of();
+      List<LineDiff.ChangedLine> lines = showValues && change.from != null && change.from.isString()
+          && change.to != null && change.to.isString()
+              ? LineDiff.between(change.from.text(), change.to.text(), () -> false)
+              : List.of();
       if (!lines.isEmpty()) {
         lines.forEach(line -> out
             .println((line.isAdded() ? "+ " : "- ") + change.key + ", line " + line.number() + ": " + line.text()));

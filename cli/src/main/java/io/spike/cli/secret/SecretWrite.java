@@ -4,13 +4,14 @@ import io.spike.api.SecretValues;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
+import io.spike.api.file.FileFormat;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.UndoAdvice;
-import io.spike.cli.env.FileFormat;
+import io.spike.cli.env.ValuesFile;
 import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -143,7 +144,7 @@ public final class SecretWrite extends ClusterVerb {
       throw CommandException.usage(flag + " cannot be used with key=value arguments.");
     String name = parsed.value(flag, "");
     return parsed.has(FILE)
-        ? FileFormat.of(parsed.value(FILE_FORMAT, ""), name).read(name, console)
+        ? ValuesFile.read(name, parsed.value(FILE_FORMAT, ""), console)
         : JsonFile.readObject(name, console);
   }
 

@@ -5,7 +5,7 @@ import io.spike.api.SecretValues;
 import io.spike.api.secret.Validation;
 import io.spike.api.text.Utf8;
 import io.spike.cli.command.Console;
-import io.spike.cli.env.EnvFile;
+import io.spike.cli.env.ValuesFile;
 import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class ValueReader {
     for (String file : envFiles) {
       if (file.equals("-"))
         claimStdin("-");
-      merge(values, file, EnvFile.read(file, console));
+      merge(values, file, ValuesFile.readEnv(file, console));
     }
     Map<String, byte[]> explicit = new LinkedHashMap<>();
     for (int i = 0; i < pairs.size(); i++) {

@@ -40,7 +40,7 @@ final class ApiForwarder {
   /** Only what the console calls, so that a stolen session cannot fetch a backup or the recovery shards. */
   private static final List<Endpoint<?, ?>> ENDPOINTS = List.of(AuthEndpoints.WHOAMI, OperatorEndpoints.CLUSTER,
       OperatorEndpoints.MEMBERS, SecretEndpoints.SECRET_NAMES, SecretEndpoints.SEARCH_SECRETS,
-      SecretEndpoints.SECRET_KEYS,
+      SecretEndpoints.SECRET_KEYS, SecretEndpoints.COMPARE, SecretEndpoints.PLAN_COPY, SecretEndpoints.PARSE_ENV,
       SecretEndpoints.SECRET_DETAILS, SecretEndpoints.READ_JSON, SecretEndpoints.WRITE_JSON,
       SecretEndpoints.WRITE_SECRET, SecretEndpoints.READ_METADATA, SecretEndpoints.READ_TYPED,
       SecretEndpoints.WRITE_TYPED, SecretEndpoints.WRITE_METADATA, SecretEndpoints.DELETE_VERSIONS,

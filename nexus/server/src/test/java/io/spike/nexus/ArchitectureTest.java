@@ -149,11 +149,12 @@ class ArchitectureTest {
       .doNotBelongToAnyOf(load("auth.AuthenticatorChain"), load("auth.Logins"), load("auth.LoopbackLogins"))
       .should().dependOnClassesThat().resideInAPackage(HTTP);
 
-  /** Issuers, the data in an incident's report and the Keepers' reports are JSON, and {@link GoTime} only formats times. */
+  /** Issuers, compared values, the data in an incident's report and the Keepers' reports are JSON, and {@link GoTime} only formats times. */
   @ArchTest
   static final ArchRule SERVICES_DO_NOT_DEPEND_ON_CODECS = noServices().and()
       .doNotBelongToAnyOf(load("issuer.IssuerRegistry"), load("issuer.StoredIssuer"), load("incident.ReportPage"),
           load("seal.ServerSurvey"))
+      .and().resideOutsideOfPackage("io.spike.nexus.copy")
       .should().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   /**

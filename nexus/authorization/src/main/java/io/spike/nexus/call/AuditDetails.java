@@ -1,8 +1,11 @@
 package io.spike.nexus.call;
 
+import io.spike.api.ErrorCode;
 import io.spike.nexus.access.Permissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a service reports about a request for its access record, the audit record of an allowed request. Not
@@ -12,43 +15,49 @@ public final class AuditDetails {
 
   private boolean namesDecrypted;
   private boolean recordedByEntry;
+  private boolean onlyNested;
   private long version;
   private String subject = "";
   private String rule = "";
   private String tenant = "";
-  private List<KeptSecret> keptSecrets = List.of();
-  private long keptUntil;
-  private final List<KeptSecret> reads = new ArrayList<>();
-
-  /** One secret of an offline copy or a plan, with the role or policy that allows reading it. */
-  public record KeptSecret(Permissions read, String rule, long version) {}
+  private final List<NestedAccess> nested = new ArrayList<>();
 
   /**
-   * Records the call as a read of each of these secrets.
+   * An access that a call makes on behalf of its caller, who is authorized for it separately.
    *
-   * @param until when the copy ends, in nanoseconds since 1970
+   * @param rule the role or policy that allowed it
+   * @param error null on success
+   * @param version the version whose values were read; 0 for none
+   * @param resultTenant as {@link #resultTenant}
+   * @param keptUntil when the caller's offline copy ends, in nanoseconds since 1970; 0 for no copy
    */
-  public void setOfflineCopy(List<KeptSecret> secrets, long until) {
-    keptSecrets = List.copyOf(secrets);
-    keptUntil = until;
+  public record NestedAccess(Permissions permissions, String rule, String subject, @Nullable ErrorCode error,
+      long version,
+      String resultTenant, long keptUntil) {
+
+    /** Empty on success. */
+    public String errorCode() {
+      return error == null ? "" : error.wire();
+    }
   }
 
-  /** Records a read of this secret, besides the call itself. */
-  public void addRead(KeptSecret secret) {
-    reads.add(secret);
+  /** Gives the access a record of its own. */
+  public void addNested(NestedAccess access) {
+    nested.add(access);
     setNamesDecrypted();
   }
 
-  public List<KeptSecret> reads() {
-    return reads;
+  /** Marks the call as consisting of its nested accesses, so that a success needs no further record. */
+  public void setOnlyNested() {
+    onlyNested = true;
   }
 
-  public List<KeptSecret> keptSecrets() {
-    return keptSecrets;
+  public boolean isOnlyNested() {
+    return onlyNested && !nested.isEmpty();
   }
 
-  public long keptUntil() {
-    return keptUntil;
+  public List<NestedAccess> nested() {
+    return Collections.unmodifiableList(nested);
   }
 
   /**

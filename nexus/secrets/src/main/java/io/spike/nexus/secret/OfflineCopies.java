@@ -22,9 +22,7 @@ import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -66,9 +64,8 @@ public final class OfflineCopies {
     long now = metadata.now();
     long end = now + maxAge.toNanos();
     MetadataReader.Snapshot snapshot = metadata.latest();
-    List<AuditDetails.KeptSecret> kept = new ArrayList<>();
-    for (Map.Entry<Permissions, String> each : rules.entrySet()) {
-      Permissions read = each.getKey();
+    Map<Permissions, Long> versions = new LinkedHashMap<>();
+    for (Permissions read : rules.keySet()) {
       TenantPath path = TenantPath.parse(read.access().resource());
       Tenant tenant = store.tenants().number(path.tenant()).map(state.tenants()::get)
           .orElseThrow(OfflineCopies::changed);
@@ -86,9 +83,12 @@ public final class OfflineCopies {
         end = Clocks.nanos(expiry);
       }
       end = Math.min(end, Math.min(policyEnd(read), breakGlassEnd(read, tenant)));
-      kept.add(new AuditDetails.KeptSecret(read, each.getValue(), secret.currentVersionNumber()));
+      versions.put(read, secret.currentVersionNumber());
     }
-    call.audit().setOfflineCopy(kept, end);
+    long keptUntil = end;
+    call.audit().setOnlyNested();
+    rules.forEach((read, rule) -> call.audit().addNested(new AuditDetails.NestedAccess(read, rule,
+        read.access().resource(), null, Objects.requireNonNull(versions.get(read)), "", keptUntil)));
     return new Result<>(Duration.ofNanos(Math.max(0, end - now)), state.position());
   }
 

@@ -53,8 +53,8 @@ public final class RecordedReads {
   public void recordIn(Call responding) throws DeniedException, TenantClosedException {
     for (Version each : texts.keySet()) {
       Permissions read = responding.permissions().forAccess(Operation.SECRET_GET, each.path());
-      responding.audit()
-          .addRead(new AuditDetails.KeptSecret(read, read.authorize(store.state()).policy(), each.number()));
+      responding.audit().addNested(new AuditDetails.NestedAccess(read, read.authorize(store.state()).policy(),
+          each.path(), null, each.number(), "", 0));
     }
   }
 }

@@ -5,6 +5,8 @@ import io.spike.api.Renewal;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
+import io.spike.api.SecretSettings;
+import io.spike.api.text.GoDuration;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
@@ -13,6 +15,7 @@ import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +122,14 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
             ? origin.updated()
             : Clocks.instant(Math.max(updatedTime(), metadata.updated())),
         expiryTime(), renewal());
+  }
+
+  /** Its own settings, without the tenant's defaults. */
+  public SecretSettings settings() {
+    long lifetime = metadata.lifetime(Long.MAX_VALUE);
+    return new SecretSettings(metadata.maxVersions(), metadata.isCasRequired(),
+        lifetime == 0 ? "" : GoDuration.format(Duration.ofNanos(lifetime)), metadata.customMetadata(),
+        metadata.nonSecretKeys());
   }
 
   /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */

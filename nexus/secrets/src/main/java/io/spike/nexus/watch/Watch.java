@@ -207,7 +207,7 @@ public final class Watch implements AutoCloseable {
       try {
         call.permissions().deny("no policy allows read any more since entry " + position());
       } catch (DeniedException e) {
-        call.recordStreamDenial(e);
+        call.recordDenial(e);
         denied = true;
       }
     }

@@ -3,6 +3,8 @@ package io.spike.nexus.feature;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.CacheWatchRoutes;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
+import io.spike.nexus.api.spike.CopyRoutes;
+import io.spike.nexus.api.spike.EnvFileRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
 import io.spike.nexus.api.spike.NonSecretKeyRoutes;
 import io.spike.nexus.api.spike.OfflineCopyRoutes;
@@ -15,6 +17,7 @@ import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TypedSecretRoutes;
 import io.spike.nexus.api.spike.UndoRoutes;
 import io.spike.nexus.api.spike.WatchRoutes;
+import io.spike.nexus.copy.CallerReads;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.CallerCapabilities;
@@ -28,6 +31,7 @@ import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.UndoService;
 import io.spike.nexus.watch.Watches;
+import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,6 +46,7 @@ public final class SecretFeature {
   private final OfflineCopies offlineCopies;
   private final UndoService undo;
   private final MountAliases aliases;
+  private final EventStore store;
   private final LogReader reader;
   private final boolean lite;
 
@@ -58,6 +63,7 @@ public final class SecretFeature {
     undo = new UndoService(node.store(), node.reader(), metadata, secrets.names(),
         new ManagedKeyWarnings(node.store(), metadata, ValuesJson::differingNames));
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
+    store = node.store();
     reader = node.reader();
     lite = node.config().isLite();
   }
@@ -77,6 +83,8 @@ public final class SecretFeature {
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));
       routes.addAll(UndoRoutes.of(undo));
+      routes.addAll(CopyRoutes.of(call -> new CallerReads(call, store, reader, secrets)));
+      routes.addAll(EnvFileRoutes.of(() -> store.state().position()));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;

@@ -1,5 +1,6 @@
 package io.spike.nexus.http;
 
+import io.spike.api.ErrorCode;
 import io.spike.api.audit.AuditLine;
 import io.spike.identity.PeerRefusedException;
 import io.spike.nexus.access.Access;
@@ -7,14 +8,15 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.call.AuditDetails;
+import io.spike.nexus.call.AuditDetails.NestedAccess;
 import io.spike.nexus.call.Call;
 import io.spike.store.log.LogPosition;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class RequestContext {
 
   private static final String FALLBACK_ACTION = "fallback";
   private static final String BLOCKED_ACTION = "blocked";
+  private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
   private static final int MIN_ERROR_STATUS = 400;
 
@@ -110,17 +113,17 @@ final class RequestContext {
     }
     boolean isServed = response.status() < MIN_ERROR_STATUS;
     AuditDetails details = call == null ? new AuditDetails() : call.audit();
-    Function<AuditDetails.KeptSecret, AccessEvent> asRead = kept -> new AccessEvent(kept.read(),
-        withRule(allowed, kept.rule()), kept.read().access().resource(), id.value(), startTime, "", kept.version(), "",
-        details.keptUntil(), deadline);
-    if (isServed && !details.keptSecrets().isEmpty()) {
-      return details.keptSecrets().stream().map(asRead).toList();
+    List<AccessEvent> events = new ArrayList<>();
+    for (NestedAccess each : details.nested()) {
+      events.add(new AccessEvent(each.permissions(), withRule(allowed, each.rule()), each.subject(), id.value(),
+          startTime, each.errorCode(), each.version(), each.resultTenant(), each.keptUntil(), deadline));
     }
-    AccessEvent own = new AccessEvent(permissions, withRule(allowed, rule()), subject(), id.value(), startTime,
-        isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0, details.resultTenant(), 0, deadline);
-    return isServed && !details.reads().isEmpty()
-        ? Stream.concat(Stream.of(own), details.reads().stream().map(asRead)).toList()
-        : List.of(own);
+    if (!details.isOnlyNested() || !isServed) {
+      events.add(new AccessEvent(permissions, withRule(allowed, rule()), subject(), id.value(), startTime,
+          isServed ? "" : errorCode(response), isServed ? details.versionRead() : 0, details.resultTenant(), 0,
+          deadline));
+    }
+    return events;
   }
 
   private static Caller withRule(Caller caller, String rule) {
@@ -131,8 +134,21 @@ final class RequestContext {
     return response.error() == null ? Integer.toString(response.status()) : response.error();
   }
 
-  /** The audit stream line for a response; uses Go SPIKE's wording if no operation matched. */
-  AuditLine auditLine(String node, HttpRequest in, String target, HttpResponse response) {
+  /** Emits the audit stream's lines for a response: one for each nested access, and then its own. */
+  void emitAuditLines(String node, HttpRequest in, String target, HttpResponse response, Consumer<AuditLine> stream) {
+    AuditLine own = auditLine(node, in, target, response);
+    for (NestedAccess each : call == null ? List.<NestedAccess>of() : call.audit().nested()) {
+      Access nested = each.permissions().access();
+      ErrorCode error = each.error();
+      stream.accept(new AuditLine(node, own.trail(), startTime, own.took(), own.user(), own.address(),
+          nested.operation().auditName(), target, each.subject(), nested.tenant(), error == null ? OK : error.status(),
+          error == null ? each.rule() : "", each.errorCode(), own.position(), presenter, own.login()));
+    }
+    stream.accept(own);
+  }
+
+  /** Uses Go SPIKE's wording if no operation matched. */
+  private AuditLine auditLine(String node, HttpRequest in, String target, HttpResponse response) {
     boolean failed = response.status() >= MIN_ERROR_STATUS;
     String action = operation != null
         ? operation.auditName()

@@ -204,7 +204,7 @@ public final class Router extends Handler.Abstract {
 
     private void send(HttpResponse result, Callback callback) {
       try {
-        auditStream.accept(context.auditLine(node.name(), in, api.auditTarget(in), result));
+        context.emitAuditLines(node.name(), in, api.auditTarget(in), result, auditStream);
         ResponseWriter writer = new ResponseWriter(response, result);
         LogPosition position = result.position();
         api.addHeaders(result,

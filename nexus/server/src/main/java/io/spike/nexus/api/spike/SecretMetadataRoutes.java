@@ -3,7 +3,6 @@ package io.spike.nexus.api.spike;
 import io.spike.api.ErrorCode;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.ReadMetadataResponse;
-import io.spike.api.SecretSettings;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.api.WriteMetadataResponse;
 import io.spike.api.endpoint.SecretEndpoints;
@@ -67,18 +66,10 @@ public final class SecretMetadataRoutes {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "this cluster is a rehearsal, whose secrets are never copied to Kubernetes");
     }
-    return found.map(described -> {
-      MetadataFields secretMetadata = described.secret().metadata();
-      long lifetime = secretMetadata.lifetime(Long.MAX_VALUE);
-      return new ReadMetadataResponse(described.secret().currentVersionNumber(),
-          described.secret().selectedVersionNumber(VersionSelection.NEWEST),
-          new SecretSettings(secretMetadata.maxVersions(),
-              secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata(),
-              secretMetadata.nonSecretKeys()),
-          described.secret().info(request.path()), null, secrets.clusterId(),
-          described.secret().rotation(request.path()), origin.isRehearsal(),
-          List.copyOf(described.secret().managedKeys(request.path()).keySet()));
-    });
+    return found.map(SecretDescription::secret).map(secret -> new ReadMetadataResponse(secret.currentVersionNumber(),
+        secret.selectedVersionNumber(VersionSelection.NEWEST), secret.settings(), secret.info(request.path()), null,
+        secrets.clusterId(), secret.rotation(request.path()), origin.isRehearsal(),
+        List.copyOf(secret.managedKeys(request.path()).keySet())));
   }
 
   private static @Nullable String validationError(WriteMetadataRequest request) {

@@ -1,4 +1,4 @@
-package io.spike.api.text;
+package io.spike.api.file;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Writes a value so that Node's dotenv, python-dotenv and {@link Dotenv} all read it back unchanged. The two libraries share no escape
+ * Writes a value so that Node's dotenv, python-dotenv and {@link DotenvParser} all read it back unchanged. The two libraries share no escape
  * for quotes, backslashes or dollar signs, so each form is used only for values that need none.
  */
 public final class DotenvValue {
@@ -34,6 +34,6 @@ public final class DotenvValue {
       forms.add('"' + value.replace("\n", "\\n").replace("\r", "\\r") + '"');
     if (!NEEDS_QUOTES.matcher(value).find())
       forms.add(value);
-    return forms.stream().filter(form -> Dotenv.isParsedAs(form, value)).findFirst();
+    return forms.stream().filter(form -> DotenvParser.isParsedAs(form, value)).findFirst();
   }
 }

@@ -1,4 +1,4 @@
-package io.spike.cli.secret;
+package io.spike.api.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,12 +20,13 @@ class LineDiffTest {
       abc   | bca   | [-1, +3]
       """)
   void marksOnlyChangedLines(String before, String after, String expected) {
-    assertThat(LineDiff.compare(lines(before), lines(after))).hasToString(expected);
+    assertThat(LineDiff.compare(lines(before), lines(after), () -> false)).hasToString(expected);
   }
 
   @Test
   void largeTextsNeedBoundedMemory() {
-    assertThat(LineDiff.compare(Collections.nCopies(100_000, "a"), Collections.nCopies(100_000, "b"))).hasSize(200_000);
+    assertThat(LineDiff.compare(Collections.nCopies(100_000, "a"), Collections.nCopies(100_000, "b"), () -> false))
+        .hasSize(200_000);
   }
 
   private static List<String> lines(String letters) {

@@ -1,11 +1,10 @@
-package io.spike.api.text;
+package io.spike.api.file;
 
 import io.spike.api.Limits;
 import io.spike.api.secret.Validation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,11 +13,13 @@ import java.util.regex.Pattern;
  * one, agree is accepted, and anything else is rejected. Errors give the line number but never its text, which may be
  * secret.
  */
-public final class Dotenv {
+public final class DotenvParser {
 
   private static final Pattern ASSIGNMENT_START = Pattern
-      .compile("(?:export[ \\t]+)?([^\\s=:'\"`$#]+(?::[^\\s=:'\"`$#]+)*)[ \\t]*(?:=|:(?=\\s|$))");
-  private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\{([^}\\n]*)}|([A-Za-z_][A-Za-z0-9_]*))");
+      .compile("(?:export[ \\t]+)?([^\\s=:'\"`$#]++(?::[^\\s=:'\"`$#]++)*+)[ \\t]*(?:=|:(?=\\s|$))");
+  /** Also consumes a reference without its end, so that a line of those is scanned only once. */
+  private static final Pattern REFERENCE = Pattern
+      .compile("\\$(?:\\{([^}\\n]*+)}|([A-Za-z_][A-Za-z0-9_]*)|\\{[^}\\n]*+)");
   /** {@code KEY:-text} applies if the key is unset or empty, {@code KEY-text} only if it is unset. */
   private static final Pattern REFERENCE_WITH_DEFAULT = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(:?)-(.*)");
   private static final Pattern COMMAND_SUBSTITUTION = Pattern.compile("\\$\\(|`[^`]*`");
@@ -33,7 +34,7 @@ public final class Dotenv {
       .compile("\\\\(?:[=:#! ]|u\\p{XDigit}{4})|[ \\t,]\\\\$|\\$\\{[\\w.]++:[^-?+=]");
   private static final String SINGLE_QUOTE_ADVICE = "; use single quotes for a literal value";
 
-  private final UnaryOperator<String> advice;
+  private final String name;
   private final Consumer<String> notices;
   private final String text;
   /** Whether all lines end in CRLF, in which case CRs inside quotes are not part of the value. */
@@ -47,52 +48,59 @@ public final class Dotenv {
   private int line = 1;
   private int linesCountedUpTo;
 
-  private Dotenv(UnaryOperator<String> advice, Consumer<String> notices, String text) {
-    this.advice = advice;
+  private DotenvParser(String name, Consumer<String> notices, String text) {
+    this.name = name;
     this.notices = notices;
     this.text = text;
     this.hasCrlfEndings = text.contains("\r\n") && !text.replace("\r\n", "").contains("\n");
   }
 
-  /** Why a text is no {@code .env} file. */
-  public static final class SyntaxException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    private SyntaxException(String message) {
-      super(message);
-    }
+  /** Throws if the name shows that the file has another format. */
+  public static void requireName(String name) throws InvalidFileException {
+    FileFormat named = FileFormat.ofFileName(name).orElse(FileFormat.ENV);
+    if (named != FileFormat.ENV)
+      throw new InvalidFileException(name + ": is not named like a .env file; " + named.advice() + ".");
   }
 
   /**
-   * Returns the keys and values in file order.
+   * Returns at least one key and its value, in file order.
    *
-   * @param advice what to do with a text that has another format: {@code properties}, {@code json} or {@code yaml}
+   * @param name of the file, for errors and notices
    */
-  public static Map<String, String> parse(String text, Consumer<String> notices, UnaryOperator<String> advice)
-      throws SyntaxException {
-    return new Dotenv(advice, notices, text).parse();
+  public static Map<String, String> parse(String name, String text, Consumer<String> notices)
+      throws InvalidFileException {
+    Map<String, String> values;
+    try {
+      values = new DotenvParser(name, notices, text).parse();
+    } catch (InvalidFileException e) {
+      FileText.requireDecrypted(name, text);
+      throw e;
+    }
+    // Checked on the keys, because a quoted value may hold an encrypted file.
+    if (values.getOrDefault("sops_mac", "").startsWith("ENC["))
+      throw FileText.stillEncryptedError(name);
+    return values;
   }
 
   /** Whether this parser reads {@code KEY=written} as exactly {@code value}. */
   static boolean isParsedAs(String written, String value) {
     try {
-      return parse("K=" + written + "\n", notice -> {}, format -> "").equals(Map.of("K", value));
-    } catch (SyntaxException e) {
+      return new DotenvParser("", ignored -> {}, "K=" + written + "\n").parse().equals(Map.of("K", value));
+    } catch (InvalidFileException ignored) {
       return false;
     }
   }
 
-  private SyntaxException syntaxError(int position, String reason) {
-    return new SyntaxException(
-        "line " + (1 + text.substring(0, position).chars().filter(c -> c == '\n').count()) + ": " + reason);
+  private InvalidFileException syntaxError(int position, String reason) {
+    return FileText.syntaxError(name, text, position, reason);
   }
 
-  private SyntaxException propertiesError(int position) {
-    return syntaxError(position, "this looks like a .properties file; " + advice.apply("properties")
+  private InvalidFileException propertiesError(int position) {
+    return syntaxError(position, "this looks like a .properties file; " + FileFormat.PROPERTIES.advice()
         + ", or in a .env file, put the value in single quotes");
   }
 
-  private Map<String, String> parse() throws SyntaxException {
+  private Map<String, String> parse() throws InvalidFileException {
     while (true) {
       while (offset < text.length() && Character.isWhitespace(text.charAt(offset))) {
         offset++;
@@ -107,10 +115,12 @@ public final class Dotenv {
         parseAssignment();
       }
     }
+    if (values.isEmpty())
+      throw new InvalidFileException(name + ": contains no KEY=value lines.");
     return values;
   }
 
-  private void parseAssignment() throws SyntaxException {
+  private void parseAssignment() throws InvalidFileException {
     int begin = offset;
     for (; linesCountedUpTo < begin; linesCountedUpTo++) {
       if (text.charAt(linesCountedUpTo) == '\n')
@@ -119,9 +129,9 @@ public final class Dotenv {
     Matcher keyMatcher = ASSIGNMENT_START.matcher(text).region(offset, lineEnd());
     boolean isAssignment = keyMatcher.lookingAt();
     if (text.startsWith("{", begin))
-      throw syntaxError(begin, "this looks like JSON; " + advice.apply("json"));
+      throw syntaxError(begin, "this looks like JSON; " + FileFormat.JSON.advice());
     if (isAssignment ? keyMatcher.group().endsWith(":") : text.startsWith("---", begin))
-      throw syntaxError(begin, "this looks like YAML; " + advice.apply("yaml") + ", or write KEY=value");
+      throw syntaxError(begin, "this looks like YAML; " + FileFormat.YAML.advice() + ", or write KEY=value");
     if (!isAssignment)
       throw syntaxError(begin, "expected KEY=value");
     String key = keyMatcher.group(1);
@@ -141,7 +151,7 @@ public final class Dotenv {
       throw syntaxError(begin, "the value contains a NUL character");
     Integer before = lineByKey.put(key, line);
     if (before != null && !value.equals(values.get(key)))
-      notices.accept("line " + line + " overrides the value from line " + before + " for " + key);
+      notices.accept(name + ": line " + line + " overrides the value from line " + before + " for " + key);
     values.put(key, value);
   }
 
@@ -154,7 +164,7 @@ public final class Dotenv {
     return position < text.length() && (text.charAt(position) == '\'' || text.charAt(position) == '"');
   }
 
-  private String parseUnquoted(String key, boolean spaceBefore) throws SyntaxException {
+  private String parseUnquoted(String key, boolean spaceBefore) throws InvalidFileException {
     int begin = offset;
     offset = lineEnd();
     String value = text.substring(begin, offset);
@@ -179,7 +189,7 @@ public final class Dotenv {
   }
 
   /** One quoted string, or adjacent ones joined as in a shell: {@code 'it'\''s'}. */
-  private String parseQuoted() throws SyntaxException {
+  private String parseQuoted() throws InvalidFileException {
     int begin = offset;
     StringBuilder value = new StringBuilder();
     while (isQuote(offset)) {
@@ -197,7 +207,7 @@ public final class Dotenv {
   }
 
   /** As in Node's dotenv: literal text, which may contain both other kinds of quotes. */
-  private String parseBackticked() throws SyntaxException {
+  private String parseBackticked() throws InvalidFileException {
     int begin = offset;
     int end = text.indexOf('`', begin + 1);
     if (end < 0)
@@ -206,7 +216,7 @@ public final class Dotenv {
     return finishQuotedValue(text.substring(begin + 1, end));
   }
 
-  private String finishQuotedValue(String value) throws SyntaxException {
+  private String finishQuotedValue(String value) throws InvalidFileException {
     String rest = text.substring(offset, lineEnd());
     if (!rest.matches("(?s);?\\s*(\\s#.*)?"))
       throw syntaxError(offset, "unexpected text after the closing quote");
@@ -214,7 +224,7 @@ public final class Dotenv {
     return hasCrlfEndings ? value.replace("\r\n", "\n") : value;
   }
 
-  private void parseSingleQuoted(int begin, StringBuilder value) throws SyntaxException {
+  private void parseSingleQuoted(int begin, StringBuilder value) throws InvalidFileException {
     while (true) {
       int quote = text.indexOf('\'', offset);
       if (quote < 0)
@@ -234,7 +244,7 @@ public final class Dotenv {
         || text.charAt(position) == ';' || text.startsWith("\\'", position);
   }
 
-  private void parseDoubleQuoted(int begin, StringBuilder value) throws SyntaxException {
+  private void parseDoubleQuoted(int begin, StringBuilder value) throws InvalidFileException {
     StringBuilder segment = new StringBuilder();
     for (; offset < text.length() && text.charAt(offset) != '"'; offset++) {
       char c = text.charAt(offset);
@@ -259,7 +269,7 @@ public final class Dotenv {
   }
 
   /** Expands {@code ${KEY}} from earlier lines. A bare {@code $KEY} is text, as in Node's and Python's dotenv: passwords contain it. */
-  private String expandReferences(String value, int position) throws SyntaxException {
+  private String expandReferences(String value, int position) throws InvalidFileException {
     if (COMMAND_SUBSTITUTION.matcher(value).find())
       throw syntaxError(position, "command substitution is not supported" + SINGLE_QUOTE_ADVICE);
     if (value.contains("$$"))
@@ -272,7 +282,7 @@ public final class Dotenv {
       String braced = reference.group(1);
       if (braced == null) {
         if (values.containsKey(reference.group(2)))
-          notices.accept("line " + line + ": $KEY is kept as text; write ${KEY} to expand an earlier key");
+          notices.accept(name + ": line " + line + ": $KEY is kept as text; write ${KEY} to expand an earlier key");
         continue;
       }
       Matcher fallback = REFERENCE_WITH_DEFAULT.matcher(braced);
