@@ -373,6 +373,39 @@ test("a failed check of the permissions offers nothing", async () => {
   assert.equal(await button(page, "Delete").count(), 0);
 });
 
+test("a pilot is not offered an unblock that needs a superuser", async () => {
+  await call("acl/issuers?action=block", { tenant: TENANT, issuer: "leads", subject: "walt" });
+  const { page } = await tabOf("pilot");
+  await load(page, "issuers");
+  await page.getByText("Only a superuser can unblock it").waitFor();
+  assert.equal(await button(page, "Unblock walt").count(), 0);
+});
+
+test("a denied listing is explained with a grant that allows it", async () => {
+  const { folder } = await createFixture();
+  const headers = { "X-Vault-Token": await logIn("outsider"), "X-Spike-Request-Id": "denied-listing" };
+  const list = () => fetch(`${variable("VAULT_ADDR")}/v1/secret/metadata/${folder}?list=true`, { headers });
+  assert.equal((await list()).status, 403);
+  const { page } = await tabOf("superuser");
+  await load(page, "access?request=denied-listing.");
+  await link(page, "Give this access").click();
+  await button(page.getByRole("dialog"), "Give access").click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  assert.equal((await list()).status, 200);
+});
+
+test("a secret whose newest version is deleted can be rolled back", async () => {
+  const { page } = await tabOf("superuser");
+  const at = await createFixture();
+  await call("secrets/delete", { path: at.path, versions: [2] });
+  await load(page, `secret?path=${at.path}`);
+  await page.getByText("Clients do not find it").waitFor();
+  await button(page, "Roll back to version 1").click();
+  await button(page.getByRole("dialog"), "Roll back").click();
+  await page.getByText("Saved as version 3").waitFor();
+  assert.equal((await stored(at)).debug, false);
+});
+
 test("an old sign-in response does not hide a session that works", async () => {
   const { page } = await tabOf("superuser");
   await page.goto(`${variable("VAULT_ADDR")}/ui/?state=used&code=used`);

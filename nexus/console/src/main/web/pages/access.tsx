@@ -28,7 +28,7 @@ export function AccessPage({ route }: { route: Route }) {
           <Filters route={route} submit="Explain">
             <Input label="Request ID, from the error or the audit record" name="request" required wide />
           </Filters>
-          {request && <Why reference={request.trim()} />}
+          {request && <Why reference={request.trim().replace(/\.$/, "")} />}
         </Panel>
       )}
       <Panel title="Is an identity allowed?">
@@ -134,6 +134,9 @@ function Check({ params: { actor = "", path = "", action = "read", asOf } }: { p
               empty=""
               columns={{
                 Credential: (row) => (row.issuer ? `A login through ${row.issuer}` : "An SVID"),
+                ...(new Set(credentials.map((row) => row.spiffeId)).size > 1 && {
+                  Identity: (row: Schema["ExplainAnswerByCredential"]) => <Identity id={row.spiffeId ?? ""} />,
+                }),
                 Seen: (row) => (row.seen ? "Yes" : "No"),
                 Result: (row) => `${row.granted ? "Granted" : "Denied"}: ${row.reason}`,
               }}

@@ -51,7 +51,7 @@ export function IssuersPage({ route }: { route: Route }) {
         </Filters>
       )}
       <LastLoaded load={load}>
-        {({ issuers, warnings }) =>
+        {({ issuers, warnings, superuserOnly }) =>
           issuers.length === 0 ? (
             <Empty>There are none. Create one with 'spike auth issuer create'.</Empty>
           ) : (
@@ -61,6 +61,7 @@ export function IssuersPage({ route }: { route: Route }) {
                 issuer={issuer}
                 warnings={warnings?.filter((each) => each.issuer === issuer.name) ?? []}
                 policies={policies}
+                mayUnblock={!superuserOnly?.includes(issuer.name)}
                 reload={load.reload}
               />
             ))
@@ -100,6 +101,7 @@ function IssuerPanel(props: {
   issuer: Issuer;
   warnings: Schema["IssuerWarning"][];
   policies: Policies;
+  mayUnblock: boolean;
   reload(): void;
 }) {
   const { issuer } = props;
@@ -187,7 +189,7 @@ function Groups({ issuer, policies }: { issuer: Issuer; policies: Policies }) {
   );
 }
 
-function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
+function BlockedLogins({ issuer, mayUnblock, reload }: { issuer: Issuer; mayUnblock: boolean; reload(): void }) {
   const { may, seesAudit } = useCaller();
   const [dialog, setDialog] = useState<{ unblock?: string }>();
   const mayChange = may("issuer put");
@@ -231,7 +233,12 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
                   What it knows<span class="hidden-label"> ({subject})</span>
                 </a>
               )}
-              {mayChange && <RowButton label="Unblock" of={subject} onClick={() => setDialog({ unblock: subject })} />}
+              {mayChange &&
+                (mayUnblock ? (
+                  <RowButton label="Unblock" of={subject} onClick={() => setDialog({ unblock: subject })} />
+                ) : (
+                  <span class="muted">Only a superuser can unblock it</span>
+                ))}
             </div>
           ),
         }}
@@ -246,6 +253,7 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
           <p>
             This rejects its logins, and revokes all its tokens at once. It also opens an incident.
             {issuer.type !== "approle" && " For all jobs of a CI project, enter its path, such as acme/shop."}
+            {!mayUnblock && " Only a superuser can undo this, because pilots or auditors sign in at this issuer."}
           </p>
         </ActionDialog>
       )}

@@ -32,12 +32,17 @@ export function Review(props: { change: Change; cas: number; onSaved(): void; on
   const findings = useLoad(change, async (signal) =>
     change.put && may("policy lint") ? (await api.lint({ policies }, { signal })).findings : [],
   );
+  const isTaken = useLoad(change, async (signal) => {
+    if (!change.put || cas !== 0 || !may("policy get")) return false;
+    return api.policy({ id: change.put.name }, { signal }).then(Boolean, () => false);
+  });
   const invalid = [effects.error, findings.error].find((error) => error instanceof ApiError && error.status === 400);
   const apply = async () => {
     await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
     props.onSaved();
     announceOutcome({ title: change.put ? "Saved the policy" : "Deleted the policy" });
   };
+  if (isTaken.data) return <Notice tone="bad">A policy with this name exists. Choose another name, or edit it.</Notice>;
   if (invalid) return <Failure error={invalid} />;
   return (
     <>
@@ -61,7 +66,7 @@ export function Review(props: { change: Change; cas: number; onSaved(): void; on
         <ActionForm
           submit={`${change.put ? "Save" : "Delete"} policy${effects.error ? " without a simulation" : ""}`}
           danger={!change.put}
-          disabled={effects.loading || findings.loading}
+          disabled={effects.loading || findings.loading || isTaken.loading}
           run={apply}
           onClose={props.onCancel}
         />

@@ -119,7 +119,12 @@ function NoCurrentVersion({ details }: SecretProps) {
   const [newest] = details.versions;
   if (!newest) return null;
   const isExpired = newest.expiryTime && newest.expiryTime === newest.endedTime;
-  return <Notice tone="warning" title={`This secret is ${isExpired ? "expired" : newest.state}`} />;
+  return (
+    <Notice tone="warning" title={`This secret is ${isExpired ? "expired" : newest.state}`}>
+      {details.versions.some(({ state }) => state === "live") &&
+        "Clients do not find it, although an older version is live. To serve that one, roll back to it under Versions."}
+    </Notice>
+  );
 }
 
 function Actions(secret: SecretProps) {

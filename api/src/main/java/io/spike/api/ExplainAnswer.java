@@ -33,9 +33,11 @@ public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVers
    * @param seen whether the identity is known to have used it
    * @param granted whether it has the permission, even if {@code reason} says that the request fails at present
    * @param reason as in the overall result
+   * @param spiffeId the ID that it presents, if the subject has several; otherwise empty
    */
   @Json
-  public record ByCredential(@OmitEmpty String issuer, boolean seen, boolean granted, String reason) {}
+  public record ByCredential(@OmitEmpty String issuer, boolean seen, boolean granted, String reason,
+      @OmitEmpty String spiffeId) {}
 
   /**
    * A version of a policy.

@@ -34,7 +34,8 @@ record PermissionCheck(ExplainRequest request, Format format, Console console) i
       response.credentials()
           .forEach(each -> out.println("  with "
               + (each.issuer().isEmpty() ? "an SVID" : "a login through " + each.issuer())
-              + (each.seen() ? "" : " (none seen)") + (each.granted() ? ": has the permission: " : ": denied: ")
+              + (each.spiffeId().isEmpty() ? "" : " as " + each.spiffeId()) + (each.seen() ? "" : " (none seen)")
+              + (each.granted() ? ": has the permission: " : ": denied: ")
               + each.reason()));
       response.roles().forEach(role -> out.println("  login role: " + RoleGrants.describe(role)));
     });

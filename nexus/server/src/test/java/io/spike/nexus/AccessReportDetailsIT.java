@@ -59,8 +59,8 @@ class AccessReportDetailsIT {
     ExplainAnswer blocked = people.explain(people.id("ann"), "pay/db");
     assertThat(blocked.allowed()).as("blocked before her first login").isFalse();
     assertThat(blocked.credentials()).containsExactly(
-        new ExplainAnswer.ByCredential("", false, true, "policy all version 1"),
-        new ExplainAnswer.ByCredential("credentials", false, false, "the login is blocked"));
+        new ExplainAnswer.ByCredential("", false, true, "policy all version 1", ""),
+        new ExplainAnswer.ByCredential("credentials", false, false, "the login is blocked", ""));
     assertThat(blocked.isGrantedToAnyCredential()).isTrue();
 
     people.admin.tenant("suspend", people.name);

@@ -177,6 +177,11 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     }
   }
 
+  /** Whether it yields a pilot or an auditor. */
+  boolean isPrivileged(IssuerRole role) {
+    return new IssuerRoleBinding(role, trustRoots).isPrivileged();
+  }
+
   /** Why only a superuser may replace {@code old} with {@code requested}; empty if a tenant's pilot may. */
   Optional<String> superuserOnlyReason(@Nullable Issuer old, Issuer requested, List<Issuer> systemIssuers) {
     Optional<KeyLocation> location = KeyLocation.of(requested);
@@ -190,8 +195,7 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     }
     boolean sameTrust = old != null && old.with(List.of(), 0).equals(requested.with(List.of(), 0));
     for (IssuerRole role : requested.roles()) {
-      if (new IssuerRoleBinding(role, trustRoots).isPrivileged()
-          && !(sameTrust && old != null && old.roles().contains(role))) {
+      if (isPrivileged(role) && !(sameTrust && old != null && old.roles().contains(role))) {
         return Optional.of("role '" + role.name() + "' grants a pilot or auditor role, so only a superuser can change"
             + " it or the issuer's own settings");
       }

@@ -342,6 +342,11 @@ public final class Issuers {
     return StoredIssuer.read(store, issuer.version()).with(issuer);
   }
 
+  /** Whether the caller is a pilot who can block its logins, but can neither unblock them nor change its settings. */
+  public boolean needsSuperuser(Call call, Issuer issuer) {
+    return call.principal().scope().isPresent() && issuer.roles().stream().anyMatch(rules::isPrivileged);
+  }
+
   /** The warnings about an issuer that the caller has just read or written. */
   public List<IssuerWarning> warnings(Issuer issuer) {
     return Stream.of(IssuerWarnings.ofRoles(issuer, rules.trustRoots()), IssuerWarnings.ofProvider(issuer, registry),

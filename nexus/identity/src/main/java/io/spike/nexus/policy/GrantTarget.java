@@ -79,6 +79,11 @@ public record GrantTarget(Kind kind, String tenant, String name) {
         .or(() -> find(fullPath, Kind.SECRET));
   }
 
+  /** Empty unless the path is a folder that a grant can name. */
+  public static Optional<GrantTarget> ofFolder(String fullPath) {
+    return find(fullPath, Kind.FOLDER);
+  }
+
   /** The target for which a policy's pattern may have been written. The caller compares the rest of the policy. */
   static Optional<GrantTarget> ofPattern(String pathPattern) {
     String pattern = pathPattern.replace(PENDING_VALUES, "");

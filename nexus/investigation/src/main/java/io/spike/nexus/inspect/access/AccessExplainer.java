@@ -87,6 +87,7 @@ public final class AccessExplainer {
           .max(Comparator.comparing((Outcome outcome) -> outcome.verdict.isGranted())
               .thenComparing(outcome -> outcome.credential.rejection().isEmpty()))
           .orElseThrow();
+      boolean hasSeveralIds = options.stream().map(each -> each.principal().toString()).distinct().count() > 1;
       long epoch = view.position().clusterEpoch();
       boolean lacksPolicy = best.verdict.decision() instanceof AuthorizationDecision.Denied denied
           && !denied.isPermanent() && !DenialReason.isDueToToken(denied.rule());
@@ -99,7 +100,8 @@ public final class AccessExplainer {
           outcomes.size() == 1
               ? List.of()
               : outcomes.stream().map(each -> new ExplainAnswer.ByCredential(each.credential.issuer(),
-                  each.credential.isSeen(), each.verdict.isGranted(), each.reason())).toList(),
+                  each.credential.isSeen(), each.verdict.isGranted(), each.reason(),
+                  hasSeveralIds ? each.credential.principal().toString() : "")).toList(),
           roleGrants(rules.roles(call, view), outcomes), best.verdict.unavailable());
     });
   }

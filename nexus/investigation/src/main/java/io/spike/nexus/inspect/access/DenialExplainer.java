@@ -8,6 +8,7 @@ import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.DenialReason;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -123,6 +124,13 @@ public final class DenialExplainer {
               && call.principal().mayAudit(TenantPath.tenantOfPrefix(request.path())))
           .flatMap(request -> new GrantAdvisor(rules.evaluator(call, view), rules.issuers(call, view))
               .find(now.principal(), request));
+    } else if (access.operation().equals(Operation.SECRET_NAMES.auditName()) && unavailableTenantGap.isEmpty()
+        && !DenialReason.isDueToToken(access.policy())
+        && call.principal().mayAudit(TenantPath.tenantOfPrefix(access.path()))) {
+      KnownCallers.RecordedCaller now = callers.ofRecord(SpiffeId.parse(access.actor()), access.login(),
+          view.state().sequence());
+      grant = new GrantAdvisor(rules.evaluator(call, view), rules.issuers(call, view))
+          .findForFolder(now.principal(), access.path()).filter(_ -> now.canAuthenticate());
     }
     return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
         access.path(),

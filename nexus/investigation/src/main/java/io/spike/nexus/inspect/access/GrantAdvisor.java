@@ -2,6 +2,7 @@ package io.spike.nexus.inspect.access;
 
 import io.spike.api.GrantAccessRequest;
 import io.spike.api.access.AccessLevel;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.policy.GrantPolicy;
 import io.spike.nexus.policy.GrantTarget;
@@ -18,7 +19,16 @@ record GrantAdvisor(AccessEvaluator evaluator, VisibleIssuers issuers) {
 
   /** Empty if the caller lacks something else than a policy, or no grant can name the path. */
   Optional<GrantAccessRequest> find(Principal caller, AccessRequest request) {
-    return GrantTarget.ofRequestPath(request.path()).filter(_ -> !evaluator.isGranted(caller, request))
+    return find(caller, request, GrantTarget.ofRequestPath(request.path()));
+  }
+
+  /** For a listing that was denied because nothing in the folder is visible. */
+  Optional<GrantAccessRequest> findForFolder(Principal caller, String folder) {
+    return find(caller, AccessRequest.of(Operation.SECRET_METADATA, folder + "-"), GrantTarget.ofFolder(folder));
+  }
+
+  private Optional<GrantAccessRequest> find(Principal caller, AccessRequest request, Optional<GrantTarget> granted) {
+    return granted.filter(_ -> !evaluator.isGranted(caller, request))
         .flatMap(target -> target.levels().stream()
             .filter(level -> allows(target, level, caller, request) && keepsAccess(target, level, caller)).findFirst()
             .map(level -> new GrantAccessRequest(

@@ -34,12 +34,12 @@ public final class IssuerRoutes {
             (call, request) -> put(issuers, call, request))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
             (call, request) -> issuers.dryRunPut(call, request.issuer(), request.cas(), request.extendedSettings())
-                .map(run -> response(issuers, List.of(run.issuer()), run.changes())))),
+                .map(run -> response(issuers, call, List.of(run.issuer()), run.changes())))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> issuers.get(call, request.tenant(), request.name())
-                .map(issuer -> response(issuers, List.of(issuer), null)))),
+                .map(issuer -> response(issuers, call, List.of(issuer), null)))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> issuers.list(call, request.tenant())
-            .map(all -> response(issuers, all, null)))).validatedBy(
+            .map(all -> response(issuers, call, all, null)))).validatedBy(
                 request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
@@ -48,7 +48,7 @@ public final class IssuerRoutes {
 
   private static Result<IssuersAnswer> put(Issuers issuers, Call call, PutIssuerRequest request) throws Exception {
     return issuers.put(call, request.issuer(), request.cas(), request.extendedSettings())
-        .map(issuer -> response(issuers, List.of(issuer), null));
+        .map(issuer -> response(issuers, call, List.of(issuer), null));
   }
 
   private static SpikeRoute<BlockLoginRequest> blockRoute(Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint,
@@ -81,8 +81,10 @@ public final class IssuerRoutes {
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static IssuersAnswer response(Issuers issuers, List<Issuer> found, @Nullable List<IssuerChange> changes) {
+  private static IssuersAnswer response(Issuers issuers, Call call, List<Issuer> found,
+      @Nullable List<IssuerChange> changes) {
     List<IssuerWarning> warnings = found.stream().flatMap(issuer -> issuers.warnings(issuer).stream()).toList();
-    return new IssuersAnswer(found, warnings, changes, null);
+    return new IssuersAnswer(found, warnings, changes, null,
+        found.stream().filter(issuer -> issuers.needsSuperuser(call, issuer)).map(Issuer::name).toList());
   }
 }
