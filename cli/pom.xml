@@ -21,7 +21,6 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-importers</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-cli-admin</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>

@@ -12,6 +12,7 @@
   <description>Audit queries, access and exposure reports, and incidents</description>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus-secrets</artifactId></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>

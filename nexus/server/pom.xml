@@ -41,7 +41,6 @@
     <dependency><groupId>io.github.jopenlibs</groupId><artifactId>vault-java-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.vault</groupId><artifactId>spring-vault-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
   </dependencies>

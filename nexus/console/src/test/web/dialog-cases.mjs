@@ -425,6 +425,45 @@ export const CASES = [
     openers: ["Rotate exposed secrets"],
   },
   {
+    ...ROTATION,
+    name: "rotate-row",
+    isBatch: true,
+    roles: ADMINISTRATORS,
+    prepare: (at) => addRule(at).then(() => openIncident(at, at.path)),
+    openers: ["Rotate credential password"],
+  },
+  {
+    name: "replace",
+    roles: ADMINISTRATORS,
+    prepare: (at) => openIncident(at, at.path),
+    openers: ["Replace credential password"],
+    fill: typing({ "New value": "Hn3cB7sDe6Gj5UaF" }),
+    submit: "Replace",
+    write: /secrets\/json\/write/,
+    isApplied: hasVersion(3),
+    collide: changePassword,
+    conflict: /Nothing was changed|already has a different new value/,
+  },
+  {
+    name: "update-copies",
+    roles: ADMINISTRATORS,
+    prepare: async (at) => {
+      const { password } = (await json("secrets/json/read", { path: at.path })).data;
+      await put(`${at.folder}copy`, JSON.stringify({ password }));
+      await addRule(at);
+      const route = await openIncident(at, at.folder);
+      await scan(at);
+      await call("secrets/rotation?action=rotate", { path: at.path, revoke: true });
+      await finishRotation(at);
+      return route;
+    },
+    openers: ["Update copies credential password"],
+    fill: (page) => page.getByLabel("/copy#password").check(),
+    submit: "Update",
+    write: /secrets\/json\/write/,
+    isApplied: (at) => hasVersion(2)({ ...at, path: `${at.folder}copy` }),
+  },
+  {
     name: "close-incident",
     roles: ADMINISTRATORS,
     prepare: async (at) => {

@@ -84,6 +84,7 @@ export const api = {
   updateNonSecretKeys: write<"NonSecretKeysRequest", "NonSecretKeysResponse">("/v1/audit/non-secret-keys"),
   incidents: post<"ListIncidentsRequest", "ListIncidentsResponse">("/v1/audit/incidents?action=list"),
   incident: post<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=get"),
+  rewritePlan: post<"RewritePlanRequest", "RewritePlanResponse">("/v1/audit/incidents?action=rewrite"),
   openIncident: write<"OpenIncidentRequest", "OpenIncidentResponse">("/v1/audit/incidents"),
   resolveItems: write<"ResolveIncidentRequest", "EmptyRequest">("/v1/audit/incidents?action=resolve"),
   closeIncident: write<"IncidentRequest", "IncidentResponse">("/v1/audit/incidents?action=close"),

@@ -8,6 +8,7 @@ import { type Item, isSecret, isUnresolved, labelOf, rowsOf, type Scan } from ".
 import { number } from "../lib/text";
 import { BlockCertificate, BlockLogins } from "./incident-block";
 import { MarkDialog } from "./incident-mark";
+import { useRemedies } from "./incident-remedies";
 import { ResolveDialog } from "./incident-resolve";
 import { RotateExposed } from "./incident-rotation";
 import { ChecklistSection, itemColumns } from "./incident-section";
@@ -50,6 +51,8 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
   const chosen = items.filter((item) => selected.has(item.id));
   const access = unresolvedIn(scan, "access").map(labelOf).join(", ");
   const settings = unresolvedIn(scan, "settings");
+  const warning = access && `A new value that the subject reads is exposed again. Resolve these first: ${access}.`;
+  const remedies = useRemedies(scan, reload, warning);
   const groups = selections(scan);
   const toggle = (id: string) =>
     setSelected((before) => {
@@ -67,11 +70,14 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
     ),
     ...itemColumns(scan),
     Actions: (item) => (
-      <RowButton
-        label={item.needsForce ? "Accept risk" : "Confirm"}
-        of={labelOf(item)}
-        onClick={() => setDecision({ scan, items: [item] })}
-      />
+      <div class="row">
+        {remedies.button(item)}
+        <RowButton
+          label={item.needsForce ? "Accept risk" : "Confirm"}
+          of={labelOf(item)}
+          onClick={() => setDecision({ scan, items: [item] })}
+        />
+      </div>
     ),
   };
   const actions = (
@@ -109,7 +115,7 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
     credentials: (
       <RotateExposed
         items={[...scan.items.filter(isSecret), ...(scan.credentials ?? [])].filter(({ state }) => state === "exposed")}
-        warning={access && `A new value that the subject reads is exposed again. Resolve these first: ${access}.`}
+        warning={warning}
         reload={reload}
       />
     ),
@@ -141,6 +147,7 @@ export function IncidentTasks({ scan, reload }: { scan: Scan; reload(): void }) 
           {tools[section.name]}
         </ChecklistSection>
       ))}
+      {remedies.dialog}
       {decision && <ResolveDialog {...decision} reload={reload} onClose={() => setDecision(undefined)} />}
       {marking && (
         <MarkDialog id={scan.incident.id} {...marking} reload={reload} onClose={() => setMarking(undefined)} />

@@ -23,4 +23,9 @@ public record CredentialPlace(String path, long version, String key, @OmitEmpty 
   public String label() {
     return path + "#" + key + (field.isEmpty() ? "" : ":" + field);
   }
+
+  /** Whether {@code name} is its label, or that without the field, or its path. */
+  public boolean hasName(String name) {
+    return name.equals(path) || name.equals(path + "#" + key) || name.equals(label());
+  }
 }

@@ -34,6 +34,13 @@ class ConsoleIT {
     run(home, Map.of("CONSOLE_TEST_ALL_DIALOGS", "true"), "dialogs");
   }
 
+  @Test
+  @Tag("nightly")
+  @Timeout(600)
+  void personIsOffboardedWithoutTerminal(@TempDir Path home) throws Exception {
+    run(home, Map.of(), "offboarding");
+  }
+
   private static void run(Path home, Map<String, String> options, String... tests) throws Exception {
     Path console = Spike.root().resolve("nexus/console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");

@@ -362,6 +362,77 @@ class IncidentReplaceIT {
   }
 
   @Test
+  void wholeUrlIsAccepted() {
+    run("secret put T/cache REDIS_URL=redis://:OLD@cache/0", "secret put T/web .env=URL=redis://:OLD@cache/1\n",
+        "secret put T/plain password=OLD");
+    leak("T/cache");
+
+    assertThat(replace(ExitCode.USAGE, expand("redis://:OLD@cache/0"), "REDIS_URL")).contains("is the old one");
+    assertThat(replace(ExitCode.USAGE, "redis://b:" + fresh + "@cache/0", "REDIS_URL")).contains("not all places");
+    replace(0, "redis://:" + fresh + "%40@cache/0", "REDIS_URL");
+
+    assertThat(List.of(get("T/cache REDIS_URL"), get("T/web .env"), get("T/plain password")))
+        .containsExactly("redis://:" + fresh + "%40@cache/0", "URL=redis://:" + fresh + "%40@cache/1\n", fresh + "@");
+    assertThat(run("incident get " + id)).contains(expand("it was in T/cache, T/plain, T/web"));
+  }
+
+  @Test
+  void urlWithAnotherUserReplacesEqualUrls() {
+    run("secret put T/db DATABASE_URL=postgres://a:OLD@db/shop",
+        "secret put T/web .env=URL=postgres://a:OLD@db/shop\n");
+    leak("T/db");
+    String url = "postgres://b:" + fresh + "@db2/shop";
+
+    replace(0, url, "DATABASE_URL");
+
+    assertThat(List.of(get("T/db DATABASE_URL"), get("T/web .env"))).containsExactly(url, "URL=" + url + "\n");
+    assertThat(replace(0, url, "DATABASE_URL")).contains("nothing was written");
+  }
+
+  /** Runs the command that the incident's only credential prints, on a terminal. */
+  private Shell.Result runPrintedCommand(String replies) {
+    Shell person = personWhoWaitsFor(() -> {});
+    person.input = replies.getBytes(UTF_8);
+    return person
+        .run(run("incident get " + id).replaceFirst("(?s).*? spike (incident (replace|rotate) [^\n]*).*", "$1"));
+  }
+
+  @Test
+  void printedCommandPromptsForEachDoubtfulPlace() {
+    run("secret put T/db token=OLD", "secret put tenants/billing/db token=OLD");
+    leak("T/db");
+    run("secret put T/planted token=OLD");
+
+    assertThat(runPrintedCommand("y\nn\ny\n" + fresh).out()).contains("although it is in another tenant");
+    assertThat(List.of(get("T/db token"), get("tenants/billing/db token"), get("T/planted token")))
+        .containsExactly(fresh, fresh, old);
+    assertThat(runPrintedCommand("y\ny\n" + fresh).exitCode()).isZero();
+  }
+
+  @Test
+  void printedCommandUpdatesCopiesOfRotatedValue() {
+    run("secret put T/db password=OLD", "secret put tenants/panel/app COOKIE_KEY=OLD",
+        "secret rotation set T/db --key password");
+    leak("T/db");
+    rotateToFresh();
+
+    assertThat(runPrintedCommand("y\n").exitCode()).isZero();
+    assertThat(get("tenants/panel/app COOKIE_KEY")).isEqualTo(fresh);
+  }
+
+  @Test
+  void planIsRecordedAsReads() {
+    run("secret put T/db token=OLD", "secret put T/copy token=OLD");
+    leak("T/db");
+    String pilot = "spike/pilot/role/superuser/" + tenant;
+
+    replace(nexus.shell(pilot), 0, "", "token --dry-run");
+
+    assertThat(run("incident open spiffe://spike.ist/" + pilot + " --dry-run"))
+        .contains(expand("knows it from T/copy and 1 more"));
+  }
+
+  @Test
   void passwordOfExposedLoginIsReplaced() {
     run("secret put T/web BASIC_AUTH=preview:OLD", "secret put T/e2e url=https://preview:OLD@example.org");
     leak("T/web");
@@ -392,16 +463,21 @@ class IncidentReplaceIT {
     assertThat(run("secret metadata get T/a -f json")).contains("blue", "kept", "2099-01-01");
   }
 
-  @Test
-  void rotationSkipsCopyThatSubjectCanReadSinceThePrompt() {
-    run("secret put T/db password=OLD", "secret put T/copy password=OLD", "secret rotation set T/db --key password");
-    leak("T/db");
+  /** Also takes the controller's steps. */
+  private void rotateToFresh() {
     nexus.shell().run("incident rotate " + id + " --yes --wait 0");
     Rotation started = nexus.admin.rotations()
         .report(
             RotationReportRequest.start(nexus.admin.rotations().get(expand("T/db")).orElseThrow(), 1, Duration.ZERO));
     run("secret patch T/db --yes password=" + fresh);
     nexus.admin.rotations().report(RotationReportRequest.finish(started, 2, false));
+  }
+
+  @Test
+  void rotationSkipsCopyThatSubjectCanReadSinceThePrompt() {
+    run("secret put T/db password=OLD", "secret put T/copy password=OLD", "secret rotation set T/db --key password");
+    leak("T/db");
+    rotateToFresh();
     Shell person = personWhoWaitsFor(() -> allow(leaver, "T/copy", "read"));
     person.input = "y\n".getBytes(UTF_8);
 

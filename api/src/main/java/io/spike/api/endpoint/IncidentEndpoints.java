@@ -16,6 +16,8 @@ import io.spike.api.OpenIncidentResponse;
 import io.spike.api.ReplacementPlanRequest;
 import io.spike.api.ReplacementPlanResponse;
 import io.spike.api.ResolveIncidentRequest;
+import io.spike.api.RewritePlanRequest;
+import io.spike.api.RewritePlanResponse;
 import io.spike.api.Routes;
 
 /**
@@ -57,6 +59,14 @@ public final class IncidentEndpoints {
   public static final Endpoint<ReplacementPlanRequest, ReplacementPlanResponse> PLAN_REPLACEMENT = Endpoint
       .read(Routes.INCIDENTS, ReplacementPlanRequest.class, ReplacementPlanResponse.class, "incident read")
       .withAction("replacement");
+
+  /**
+   * Like {@code replacement}, but also returns the new versions for the caller to write. Needs the read permission on each
+   * secret, and is recorded as those reads.
+   */
+  public static final Endpoint<RewritePlanRequest, RewritePlanResponse> PLAN_REWRITE = Endpoint
+      .read(Routes.INCIDENTS, RewritePlanRequest.class, RewritePlanResponse.class, "incident read")
+      .withAction("rewrite");
 
   /** Scan an incident, and list the non-secret marks that some of its rows would need. Stores no reason. */
   public static final Endpoint<MarkPlanRequest, MarkPlanResponse> PREVIEW_MARKS = Endpoint

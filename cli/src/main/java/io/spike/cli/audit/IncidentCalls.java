@@ -42,11 +42,10 @@ record IncidentCalls(SpikeClient client, Console console) {
     return scan(after -> client.call(IncidentEndpoints.DISCARD_INCIDENT, new IncidentRequest(id, reason, after)));
   }
 
-  /** See {@link ReplacementPlanRequest}. */
-  List<ReplacementPlan> planReplacement(String id, String credential, String value) {
+  /** The credentials that a rule has rotated, and that still have copies. */
+  List<ReplacementPlan> listRotated(String id) {
     return await(
-        after -> client.call(IncidentEndpoints.PLAN_REPLACEMENT,
-            new ReplacementPlanRequest(id, credential, value, after)),
+        after -> client.call(IncidentEndpoints.PLAN_REPLACEMENT, new ReplacementPlanRequest(id, "", "", after)),
         ReplacementPlanResponse::next).plans();
   }
 

@@ -1,11 +1,14 @@
 package io.spike.cli.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.api.CredentialPlace;
 import io.spike.api.IncidentItem;
-import io.spike.api.ReplacementPlan;
+import io.spike.api.RewritePlan;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -13,7 +16,9 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@code spike incident replace} command. */
 final class IncidentReplace extends ClusterVerb {
@@ -30,7 +35,7 @@ final class IncidentReplace extends ClusterVerb {
         .named("replace", "<id> <credential>", "Replace a credential in every secret that has it.",
             """
                 Name the credential by its ID, its name or one of its places. The new value comes from a hidden prompt or, with --yes,
-                from standard input. A place that could be planted or a coincidence needs --place, even with --yes. Nothing is written
+                from standard input. A place that could be planted or a coincidence has its own prompt, or needs --place. Nothing is written
                 where the subject can read, or to a rule's keys. Exits with 10 if a place keeps the old value; repeat it to resume.
 
                 Example:
@@ -61,33 +66,45 @@ final class IncidentReplace extends ClusterVerb {
     Console console = calls.console();
     IncidentCalls.Scan scan = calls.get(id);
     IncidentItem row = findCredential(scan, name);
-    ReplacementPlan plan = calls.planReplacement(id, row.id(), "").getFirst();
     PlaceSelection selection = PlaceSelection.of(parsed);
-    selection.requireAmong(PlaceSelection.placesOf(plan).toList());
-    Replacement replacement = new Replacement(calls.client(), plan, selection, new SecretTexts(calls.client()));
+    Replacement replacement = new Replacement(calls, console, id, row.id(), false, selection);
+    RewritePlan plan = replacement.plan("");
+    selection.requireAmong(
+        Stream.concat(plan.edits().stream().map(edit -> edit.planned().place()), plan.former().stream()).toList());
     scan.items().stream().filter(item -> item.isSecret() && item.isAccepted() && !isThroughCredential(scan, item))
         .forEach(item -> console
             .notice("warning: " + item.name() + " was accepted as a whole, so it keeps the old value if it has it"));
-    if (plan.places().isEmpty()) {
-      if (!parsed.has(DRY_RUN) && !console.isInteractive())
-        replacement.check(NewValue.read(row.name(), console));
+    boolean isDryRun = parsed.has(DRY_RUN);
+    if (plan.edits().isEmpty()) {
+      if (!isDryRun && !console.isInteractive())
+        requireAccepted(replacement.plan(readValue(row.name(), console)));
       console.notice("nothing was written: no current secret that you may read has the old value");
       return report(console, id, row);
     }
-    replacement.printPlan(console);
-    if (parsed.has(DRY_RUN) || !replacement.hasWrites())
-      return replacement.isComplete() ? ExitCode.OK : ExitCode.CHANGES;
+    if (!replacement.review(row.name(), plan, !isDryRun && Confirmation.canPrompt(parsed, console)) || isDryRun)
+      return plan.edits().stream().allMatch(RewritePlan.Edit::isWritable) ? ExitCode.OK : ExitCode.CHANGES;
     if (!Confirmation.confirm(parsed, console, "Replace it?"))
       return ExitCode.CONFLICT;
-    String value = NewValue.read(row.name(), console);
-    replacement.check(value);
-    ReplacementPlan checked = calls.planReplacement(id, row.id(), value).getFirst();
-    if (!checked.knownAs().isEmpty())
-      throw NewValue
-          .rejected("is in this incident too, as " + checked.knownAs() + "; create a new one at its provider");
-    replacement.recheck(checked);
-    replacement.write(value, console);
+    plan = replacement.plan(readValue(row.name(), console));
+    requireAccepted(plan);
+    replacement.write(plan);
     return report(console, id, IncidentRows.find(calls.get(id), row.id()));
+  }
+
+  private static String readValue(String name, Console console) throws CommandException {
+    Optional<byte[]> typed = console
+        .readHiddenLines("New value of " + name + " (hidden; finish with Enter and Ctrl-D): ");
+    if (typed.isEmpty() && console.isStdinTerminal())
+      throw CommandException
+          .usage("cannot hide terminal input; pipe the value in, or do not redirect standard output.");
+    return typed.isPresent() ? new String(typed.get(), UTF_8) : TextFile.read("-", console);
+  }
+
+  private static void requireAccepted(RewritePlan plan) throws CommandException {
+    if (plan.conflict())
+      throw new CommandException(ExitCode.CONFLICT, "Nothing was changed: " + plan.rejection() + ".");
+    if (!plan.rejection().isEmpty())
+      throw CommandException.usage("nothing was changed: " + plan.rejection() + ".");
   }
 
   private static boolean isThroughCredential(IncidentCalls.Scan scan, IncidentItem accepted) {

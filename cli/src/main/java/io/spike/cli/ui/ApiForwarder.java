@@ -60,7 +60,7 @@ final class ApiForwarder {
       IncidentEndpoints.REPORT_INCIDENT, AuditEndpoints.UPDATE_NON_SECRET_KEYS,
       PolicyEndpoints.GRANT_ACCESS, PolicyEndpoints.GRANT_LIMITED_ACCESS, PolicyEndpoints.START_ACCESS,
       PolicyEndpoints.LIST_OWN_ON_DEMAND, PolicyEndpoints.REVOKE_ACCESS, PolicyEndpoints.LIST_ACCESS,
-      PolicyEndpoints.RESOLVE_SUBJECT,
+      PolicyEndpoints.RESOLVE_SUBJECT, IncidentEndpoints.PLAN_REWRITE,
       TenantEndpoints.LIST_TENANTS, TenantEndpoints.GET_TENANT);
 
   private final SpikeClient client;

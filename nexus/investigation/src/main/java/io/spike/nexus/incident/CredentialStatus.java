@@ -70,7 +70,8 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
           List.of());
     }
     return Status.of(State.REPLACED, name,
-        detail + (credential.hasAcceptedPlace ? "; a secret that is already resolved may still have it" : "")
+        detail + describeFormerSecrets(credential)
+            + (credential.hasAcceptedPlace ? "; a secret that is already resolved may still have it" : "")
             + "; revoke the old value at its provider",
         List.of());
   }
@@ -83,6 +84,13 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
         && credential.secrets.values().stream().allMatch(index::isVisible)
         && (row.basis().equals(IncidentItem.EVIDENCE) || (row.state() == State.EXPOSED && row.places().stream()
             .noneMatch(place -> place.mark().isEmpty() || remedies.managedKeys(place.path()).contains(place.key()))));
+  }
+
+  /** Their applications must have the new value before the old one is revoked. */
+  private String describeFormerSecrets(Credential credential) {
+    List<String> paths = credential.secrets.values().stream().filter(index::isVisible).map(scan.names()::fullPath)
+        .distinct().sorted().toList();
+    return paths.size() < 2 ? "" : "; it was in " + String.join(", ", paths);
   }
 
   private String describeSource(Credential credential) {
@@ -108,6 +116,12 @@ record CredentialStatus(ScanContext scan, CredentialIndex index) {
     CredentialPlace managed = credential.places.stream()
         .filter(place -> remedies.managedKeys(place.path()).contains(place.key())).findFirst().orElse(null);
     if (managed == null) {
+      if (credential.fields.entrySet().stream().filter(each -> index.isVisible(each.getKey().entry()))
+          .map(each -> Credential.placeOf(scan.names().fullPath(each.getKey().entry()),
+              scan.names().header(each.getKey().entry()).version(), each.getValue()))
+          .anyMatch(former -> remedies.rotationSince(former).isPresent())) {
+        return List.of("spike incident rotate " + scan.idInCommands() + " --replace-copies");
+      }
       return List.of("spike incident replace " + scan.idInCommands() + " " + ShellWord.of(argument));
     }
     // The incident's command revokes only what is known to be exposed.

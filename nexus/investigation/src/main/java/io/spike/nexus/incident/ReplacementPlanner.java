@@ -5,7 +5,10 @@ import io.spike.api.IncidentItem;
 import io.spike.api.PlannedPlace;
 import io.spike.api.ReplacementPlan;
 import io.spike.api.ReplacementPlanRequest;
+import io.spike.api.RewritePlan;
+import io.spike.api.RewritePlanRequest;
 import io.spike.nexus.inspect.value.ValueField;
+import io.spike.nexus.secret.RecordedReads;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
 import java.util.ArrayList;
@@ -64,6 +67,13 @@ final class ReplacementPlanner {
     return plans;
   }
 
+  /** Empty if the caller may see no such credential. */
+  Optional<RewritePlan> rewrite(RewritePlanRequest request, RecordedReads texts) throws Exception {
+    return plan(new ReplacementPlanRequest(request.id(), request.credential(), "", "")).stream()
+        .filter(plan -> plan.credential().equals(request.credential())).findFirst()
+        .map(plan -> new Replacement(request, plan, texts, remedies, this::nameOfValue).plan());
+  }
+
   private String nameOfValue(String value) {
     List<ValueField> given = scan.values().fieldsOfValue(value).all().stream().filter(field -> !field.isDoubtful())
         .toList();
@@ -79,8 +89,7 @@ final class ReplacementPlanner {
   private ReplacementPlan plan(Credential credential, IncidentItem row, String knownAs) throws Exception {
     List<Occurrence> current = current(credential, row);
     Optional<String> unrotated = current.stream().map(Occurrence::place).filter(this::isRotated).findFirst()
-        .map(place -> "the rule of " + place.path() + " manages this value; use 'spike incident rotate "
-            + scan.idInCommands() + "'");
+        .map(place -> "the rule of " + place.path() + " manages this value, and has not rotated it");
     List<PlannedPlace> places = new ArrayList<>();
     for (Occurrence each : current) {
       places.add(

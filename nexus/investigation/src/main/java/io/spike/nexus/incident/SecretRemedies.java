@@ -1,5 +1,7 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.CredentialPlace;
+import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.text.ShellWord;
 import io.spike.nexus.secret.SecretState;
@@ -93,6 +95,12 @@ record SecretRemedies(ScanContext scan) {
 
   Optional<RotationRule> rule(String path) {
     return stateOf(path).metadata().rotation().map(StoredRotation::rule);
+  }
+
+  /** The rule that has published a newer value of this key. */
+  Optional<Rotation> rotationSince(CredentialPlace place) {
+    return Optional.ofNullable(stateOf(place.path()).rotation(place.path()))
+        .filter(rotation -> rotation.rule().keys().contains(place.key()) && rotation.version() > place.version());
   }
 
   SecretState stateOf(String path) {

@@ -24,6 +24,8 @@ public final class IncidentRoutes {
         route(IncidentEndpoints.GET_INCIDENT, incidents::get).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.PLAN_REPLACEMENT, services.replacements::plan)
             .auditedAs(request -> subject(request.id())),
+        route(IncidentEndpoints.PLAN_REWRITE, services.replacements::rewrite)
+            .auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.RESOLVE_INCIDENT, incidents::resolve).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.CLOSE_INCIDENT, incidents::close).auditedAs(request -> subject(request.id())),
         route(IncidentEndpoints.DISCARD_INCIDENT, incidents::discard).auditedAs(request -> subject(request.id())),

@@ -1,12 +1,10 @@
-package io.spike.cli.audit;
+package io.spike.nexus.incident;
 
 import io.spike.api.CredentialPlace;
 import io.spike.api.PlannedPlace;
-import io.spike.api.ReplacementPlan;
 import io.spike.api.Rotation;
-import io.spike.cli.rewrite.Location;
-import io.spike.client.SpikeClient;
-import java.util.List;
+import io.spike.nexus.rewrite.Location;
+import io.spike.nexus.secret.RecordedReads;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,26 +16,21 @@ import java.util.function.Function;
  */
 record RotatedValue(PlannedPlace source, String value, String oldUser, String newUser) {
 
-  /** One for each rule that had the credential and has since finished a rotation. */
-  static List<RotatedValue> findAll(SpikeClient client, ReplacementPlan plan, SecretTexts texts) {
-    return plan.former().stream().filter(PlannedPlace::managed)
-        .flatMap(source -> client.rotations().get(source.place().path())
-            .flatMap(rotation -> find(source, rotation, texts)).stream())
-        .toList();
-  }
-
-  private static Optional<RotatedValue> find(PlannedPlace source, Rotation rotation, SecretTexts texts) {
+  /** Empty unless a rule had the credential in this place, and has since finished a rotation. */
+  static Optional<RotatedValue> find(PlannedPlace source, SecretRemedies remedies, RecordedReads texts) {
     CredentialPlace place = source.place();
-    if (!rotation.rule().keys().contains(place.key()) || rotation.version() <= place.version()
-        || rotation.completed() < rotation.requested())
+    Rotation rotation = remedies.rotationSince(place).filter(each -> each.completed() >= each.requested()).orElse(null);
+    if (rotation == null) {
       return Optional.empty();
+    }
     Location user = Location.ofKey(rotation.rule().userKey());
     Function<Optional<String>, String> userIn = json -> rotation.rule().target().isEmpty()
         ? ""
         : json.flatMap(user::read).orElse("");
     Optional<String> published = texts.read(place.path(), rotation.version());
     return published.flatMap(Location.ofKey(place.key())::read)
-        .map(value -> new RotatedValue(source, value, userIn.apply(texts.read(place)), userIn.apply(published)));
+        .map(value -> new RotatedValue(source, value, userIn.apply(texts.read(place.path(), place.version())),
+            userIn.apply(published)));
   }
 
   boolean changesUser() {

@@ -1,4 +1,4 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
 import io.spike.api.ByteRange;
 import java.util.Arrays;
@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The way to one value inside a secret's JSON, such as the password of a URL in a line of a key's text. Immutable. */
@@ -41,6 +42,21 @@ public final class Location {
   /** The text that this value encodes. */
   public Location insideBase64() {
     return branch(steps.size(), new Step(Syntax.BASE64, "", List.of(""), 0));
+  }
+
+  /** The URL that this value is a part of. */
+  public Optional<Location> enclosingUrl() {
+    return urlDepth().map(depth -> new Location(steps.subList(0, depth)));
+  }
+
+  /** The way to this value from the text of that URL. */
+  public Optional<Location> withinUrl() {
+    return urlDepth().map(depth -> new Location(steps.subList(depth, steps.size())));
+  }
+
+  private Optional<Integer> urlDepth() {
+    return IntStream.range(0, steps.size()).filter(depth -> steps.get(depth).syntax() == Syntax.URL).boxed()
+        .findFirst();
   }
 
   private Location branch(int depth, Step last) {

@@ -1,4 +1,4 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
 /** Replaces a range of a text. */
 record Edit(int from, int to, String replacement) {

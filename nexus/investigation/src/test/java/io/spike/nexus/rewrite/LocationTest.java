@@ -1,6 +1,6 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
-import static io.spike.cli.rewrite.Sample.OLD;
+import static io.spike.nexus.rewrite.Sample.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package io.spike.cli.rewrite;
+package io.spike.nexus.rewrite;
 
-import static io.spike.cli.rewrite.Sample.OLD;
+import static io.spike.nexus.rewrite.Sample.OLD;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,7 +74,7 @@ class RewriteIT {
       cases.addAll(written);
     }
 
-    Process python = new ProcessBuilder("python3", "../scripts/test/read-rewritten.py",
+    Process python = new ProcessBuilder("python3", "../../scripts/test/read-rewritten.py",
         Files.write(directory.resolve("cases"), cases).toString()).redirectErrorStream(true).start();
 
     assertThat(new String(python.getInputStream().readAllBytes(), UTF_8)).isEmpty();
