@@ -33,7 +33,7 @@ export function usedVersion({ source, version }: Use): string {
 
 export const STATES = {
   current: { tone: "bad", label: "still current" },
-  live: { tone: "warning", label: "in an old version" },
+  live: { tone: "warning", label: "old, or marked as not secret" },
   gone: { tone: undefined, label: "gone from this path" },
 } as const;
 

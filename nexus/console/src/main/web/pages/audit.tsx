@@ -16,6 +16,8 @@ import { fromInput, iso, MINUTE, period, type Range } from "../lib/time";
 
 type AuditRecord = Schema["AuditRecord"];
 
+const PATH_HINT = " Path must match exactly, and a secret's has no leading slash. For a folder, use Path prefix.";
+
 /** The end allows for a node whose clock is ahead of the browser's. */
 function toRange({ last, since, until }: Params): Range | Error {
   try {
@@ -103,7 +105,7 @@ function Records({ query }: { query: Schema["AuditQuery"] }) {
           const { records, next, gaps } = await api.query({ ...query, after, limit }, { signal });
           return { items: records, next, gaps };
         }}
-        empty="No records match these filters."
+        empty={`No records match these filters.${query.path ? PATH_HINT : ""}`}
         columns={{
           "Time (UTC)": (record) => <Time value={record.time} />,
           Identity: (record) => <Identity id={record.actor} login={record.login} />,

@@ -18,16 +18,10 @@ const NONE_VISIBLE = "None was found in the tenants that could be searched.";
 const COLUMNS: Columns<Incident> = {
   Incident: ({ id }) => <IncidentLink id={id} />,
   State: (incident) => <IncidentState incident={incident} />,
-  Subject: ({ subject }) => <code>{wrappable(toReadable(subject))}</code>,
-  Exposed: ({ tasks }) => tasks && number(tasks.exposed),
-  Replaced: ({ tasks }) => tasks && number(tasks.replaced),
-  Unknown: ({ tasks }) => tasks && number(tasks.unknown),
-  Resolved: ({ tasks }) => tasks && number(tasks.resolved),
-  Accepted: ({ tasks }) => tasks && number(tasks.accepted),
-  "Opened (UTC)": ({ opened }) => opened && <Time value={opened.time} />,
-  Reason: ({ opened, reopened }) => (
+  Subject: ({ subject, opened, reopened }) => (
     <div class="prose">
-      {opened?.reason}
+      <code>{wrappable(toReadable(subject))}</code>
+      <div>{opened?.reason}</div>
       {reopened && (
         <div>
           <strong>Reopened:</strong> <IncidentEvent event={reopened} />
@@ -35,6 +29,12 @@ const COLUMNS: Columns<Incident> = {
       )}
     </div>
   ),
+  Exposed: ({ tasks }) => tasks && number(tasks.exposed),
+  Replaced: ({ tasks }) => tasks && number(tasks.replaced),
+  Unknown: ({ tasks }) => tasks && number(tasks.unknown),
+  Resolved: ({ tasks }) => tasks && number(tasks.resolved),
+  Accepted: ({ tasks }) => tasks && number(tasks.accepted),
+  "Opened (UTC)": ({ opened }) => opened && <Time value={opened.time} />,
 };
 
 function useIncidents() {

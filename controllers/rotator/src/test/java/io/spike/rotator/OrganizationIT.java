@@ -55,6 +55,9 @@ class OrganizationIT extends DatabaseFixture {
     String id = open("first");
     List<IncidentItem> rows = rows(id);
     List<IncidentItem> noise = rows.stream().filter(this::isNoise).toList();
+    List<IncidentItem> folded = rows.stream().filter(IncidentItem::setting).toList();
+    System.out.printf("first leaver: %d rows folded%n", folded.size());
+    assertThat(folded).isSubsetOf(noise);
     run("", Stream
         .concat(Stream.of("incident", "mark", id, "--reason", "public", "--yes"), noise.stream().map(IncidentItem::id))
         .toList());

@@ -13,6 +13,7 @@ import io.spike.api.Routes;
 import io.spike.api.endpoint.IncidentEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.store.cluster.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -114,6 +115,25 @@ class IncidentGapsIT {
       t.admin.put("tenants/other/a", "{'a':'1'}");
       t.admin.ok(Routes.TENANTS + "?action=erase", "{'name':'other','confirm':'other'}");
       assertThat(responder.debtGaps()).extracting(AuditGap::tenant).containsExactly("other");
+    }
+  }
+
+  @Test
+  void discardingNeedsLevelAndAllRecords() throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(directory, 1, FeatureLevel.INCIDENT_DECISIONS - 1)) {
+      IncidentTenant t = new IncidentTenant(cluster, "acme");
+      String id = new Responder(t.admin).open("anne@example.org");
+      assertThat(new Responder(t.admin).discard(id, "misspelled")).isEqualTo(503);
+      t.admin.ok(Routes.TENANTS + "?action=erase", "{'name':'acme','confirm':'acme'}");
+      cluster.stop(0);
+      cluster.setMaxFeatureLevel(FeatureLevel.NEWEST);
+      cluster.restart(0);
+      cluster.awaitFeatureLevel(FeatureLevel.NEWEST);
+
+      Responder responder = new Responder(new AuditCaller(cluster, TestCluster.SUPERUSER));
+      assertThat(responder.discard(id, "misspelled")).isEqualTo(409);
+      responder.resolve(id, item -> item.name().startsWith(AuditGap.TENANT_ERASED), false);
+      assertThat(responder.discard(id, "misspelled")).isEqualTo(200);
     }
   }
 

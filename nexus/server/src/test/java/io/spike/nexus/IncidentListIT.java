@@ -63,19 +63,6 @@ class IncidentListIT {
     }
   }
 
-  private static int discard(IncidentTenant t, String id, String reason) throws Exception {
-    for (String after = "";;) {
-      var response = t.pilot.post(IncidentEndpoints.DISCARD_INCIDENT.target(),
-          "{'id':'" + id + "','reason':'" + reason + "','after':'" + after + "'}");
-      after = response.status() != 200
-          ? ""
-          : IncidentEndpoints.DISCARD_INCIDENT.responseCodec().decode(response.bytes()).next();
-      if (after.isEmpty()) {
-        return response.status();
-      }
-    }
-  }
-
   private static Incident summary(IncidentTenant t, String id) throws Exception {
     return Objects.requireNonNull(t.responder.get(id).incident());
   }
@@ -151,6 +138,19 @@ class IncidentListIT {
   }
 
   @Test
+  void earlierDecisionsAreMentioned() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "list-earlier");
+    String id = t.leak("shared/db", IncidentTenant.newValue());
+    t.responder.resolve(id, item -> item.state() == State.EXPOSED, true);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+
+    assertThat(t.pilot.uses("{'login':'" + t.login("sso:ann") + "'}").notes())
+        .anyMatch(note -> note.startsWith(t.path("shared/db") + " is not in the rotation debt"));
+    assertThat(t.responder.get(t.responder.open(t.login("sso:ann"))).notes())
+        .anyMatch(note -> note.startsWith("incident " + id + " is an earlier one"));
+  }
+
+  @Test
   void reopenedIncidentHasTimeAndCause() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "list-reopen");
     String value = IncidentTenant.newValue();
@@ -183,8 +183,8 @@ class IncidentListIT {
     assertThat(t.responder.get(id).discardable()).isTrue();
     assertThat(t.responder.debt()).isNotEmpty();
 
-    assertThat(discard(t, id, "")).isEqualTo(400);
-    assertThat(discard(t, id, "meant ann")).isEqualTo(200);
+    assertThat(t.responder.discard(id, "")).isEqualTo(400);
+    assertThat(t.responder.discard(id, "meant ann")).isEqualTo(200);
     assertThat(t.responder.list().incidents()).singleElement().matches(each -> each.discarded() && !each.isOpen());
     assertThat(t.responder.debt()).isEmpty();
     assertThat(t.responder.report(id)).contains("Discarded as a mistake", "meant ann");
@@ -192,7 +192,7 @@ class IncidentListIT {
     t.logIn("default", "anne");
     assertThat(t.responder.unresolved(id)).containsExactly("exposed login " + t.login("sso:anne"));
     assertThat(Objects.requireNonNull(summary(t, id).reopened()).reason()).contains("turned out to exist");
-    assertThat(discard(t, id, "meant ann")).isEqualTo(409);
+    assertThat(t.responder.discard(id, "meant ann")).isEqualTo(409);
   }
 
   @Test
@@ -200,7 +200,7 @@ class IncidentListIT {
     IncidentTenant t = new IncidentTenant(cluster, "list-real");
     for (String id : List.of(t.leak("shared/db", IncidentTenant.newValue()), t.responder.open(t.path("db")))) {
       assertThat(t.responder.get(id).discardable()).isFalse();
-      assertThat(discard(t, id, "a mistake")).isEqualTo(409);
+      assertThat(t.responder.discard(id, "a mistake")).isEqualTo(409);
       assertThat(summary(t, id).isOpen()).isTrue();
     }
   }

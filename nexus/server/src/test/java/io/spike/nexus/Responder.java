@@ -114,10 +114,21 @@ record Responder(AuditCaller caller) {
     return awaitResponse(IncidentEndpoints.CLOSE_INCIDENT, id).status();
   }
 
+  /** Returns the status of the last response. */
+  int discard(String id, String reason) throws Exception {
+    return awaitResponse(IncidentEndpoints.DISCARD_INCIDENT, id, reason).status();
+  }
+
   /** Returns the response that ends a scan of the incident, or the error response. */
   RawHttps.Response awaitResponse(Endpoint<?, IncidentResponse> endpoint, String id) throws Exception {
+    return awaitResponse(endpoint, id, "");
+  }
+
+  private RawHttps.Response awaitResponse(Endpoint<?, IncidentResponse> endpoint, String id, String reason)
+      throws Exception {
     for (String after = "";;) {
-      RawHttps.Response response = caller.post(endpoint.target(), "{'id':'" + id + "','after':'" + after + "'}");
+      RawHttps.Response response = caller.post(endpoint.target(),
+          "{'id':'" + id + "','reason':'" + reason + "','after':'" + after + "'}");
       after = response.status() != 200 ? "" : endpoint.responseCodec().decode(response.bytes()).next();
       if (after.isEmpty()) {
         return response;

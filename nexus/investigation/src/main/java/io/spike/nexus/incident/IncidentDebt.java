@@ -161,6 +161,12 @@ public final class IncidentDebt {
             .flatMap(use -> review.withoutAccepted(use).stream()).toList();
     List<AuditGap> gaps = new ArrayList<>();
     Set<String> notes = new LinkedHashSet<>(found.notes());
+    if (!isDebt(request)) {
+      found.uses().stream().filter(use -> use.state() == SecretUse.State.CURRENT)
+          .filter(use -> review.isSettled(use) || review.withoutAccepted(use).isEmpty()).forEach(
+              use -> notes
+                  .add(use.path() + " is not in the rotation debt, because an incident has accepted or resolved it"));
+    }
     Map<String, Long> acknowledged = isDebt(request) && !found.gaps().isEmpty()
         ? acknowledgments.entriesById(scope == null ? 0 : scope)
         : Map.of();

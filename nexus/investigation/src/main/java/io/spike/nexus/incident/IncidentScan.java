@@ -21,6 +21,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -137,10 +138,16 @@ final class IncidentScan {
   private static List<String> notes(ScanContext scan, ScanRows rows, Depth depth) {
     List<String> notes = new ArrayList<>(rows.notes());
     describeOfflineCopies(scan).ifPresent(notes::add);
-    if (depth == Depth.COMPLETE && scan.incident().isClosed()
-        && scan.opening().type() != IncidentChange.SubjectType.VALUE) {
-      findSuccessor(scan).ifPresent(id -> notes.add("this incident covers the time until its closing; incident " + id
-          + " is a later one about the same subject"));
+    if (depth == Depth.COMPLETE && scan.opening().type() != IncidentChange.SubjectType.VALUE) {
+      long own = scan.incident().id.number();
+      if (scan.incident().isClosed()) {
+        findSameSubject(scan, other -> other > own).ifPresent(id -> notes.add(
+            "this incident covers the time until its closing; incident " + id
+                + " is a later one about the same subject"));
+      } else {
+        findSameSubject(scan, other -> other < own).ifPresent(id -> notes
+            .add("incident " + id + " is an earlier one about the same subject; its decisions do not apply here"));
+      }
     }
     if (!scan.isAuthoritative()) {
       notes.add("the search for copies that needs the permission to read both secrets was not made for you, and what an"
@@ -171,12 +178,12 @@ final class IncidentScan {
             + "; a block, a revocation or a rotation does not remove it from a machine that does not reach the cluster");
   }
 
-  private static Optional<IncidentId> findSuccessor(ScanContext scan) {
+  private static Optional<IncidentId> findSameSubject(ScanContext scan, LongPredicate hasNumber) {
     IncidentRecords records = new IncidentRecords(scan.store());
     IncidentId own = scan.incident().id;
     Subjects subjects = new Subjects(scan.store(), scan.names());
     return records.listStoredIn(own.tenant()).stream()
-        .filter(id -> id.number() > own.number() && subjects.isSameSubject(scan.opening(), records.opening(id)))
+        .filter(id -> hasNumber.test(id.number()) && subjects.isSameSubject(scan.opening(), records.opening(id)))
         .findFirst();
   }
 }
