@@ -400,11 +400,11 @@ export const CASES = [
     name: "mark-settings",
     roles: ADMINISTRATORS,
     prepare: (at) =>
-      put(`${at.folder}/site`, '{"company":"Acme Corp"}').then(() => openIncident(at, `${at.folder}/site`)),
+      put(`${at.folder}site`, `{"company":"Acme ${at.name}"}`).then(() => openIncident(at, `${at.folder}site`)),
     openers: ["Mark all as not secret"],
     submit: "Mark",
     write: /metadata\/write/,
-    isApplied: async ({ folder }) => Boolean((await metadata({ path: `${folder}/site` })).settings.nonSecretKeys),
+    isApplied: async ({ folder }) => Boolean((await metadata({ path: `${folder}site` })).settings.nonSecretKeys),
   },
   {
     name: "discard-incident",
