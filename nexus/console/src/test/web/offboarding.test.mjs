@@ -1,4 +1,4 @@
-// A person who has read 40 secrets is offboarded in the browser alone. The API only sets up, and judges the outcome.
+// A person who has read 40 secrets is offboarded in the browser alone. The API only sets up, and checks the outcome.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
