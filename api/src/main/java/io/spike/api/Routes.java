@@ -35,6 +35,8 @@ public final class Routes {
   public static final String SECRETS_DELETE = "/v1/secrets/delete";
   /** {@code POST}, extension: like delete, but restores versions. */
   public static final String SECRETS_UNDELETE = "/v1/secrets/undelete";
+  /** Runs many requests about secrets at once. */
+  public static final String SECRETS_BATCH = "/v1/secrets/batch";
   /** Compares two folders, secrets or versions. */
   public static final String SECRETS_COMPARE = "/v1/secrets/compare";
   /** Plans copies and moves. */

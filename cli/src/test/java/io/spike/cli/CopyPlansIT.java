@@ -96,7 +96,7 @@ class CopyPlansIT {
     assertThat(user("secret move -r @/a @/b --dry-run", ExitCode.OK)).contains("you may not write to @/b/y")
         .doesNotContain("write to @/b/x");
     assertThat(user("secret move -r @/a @/b", ExitCode.DENIED))
-        .contains("moved @/a/x -> @/b/x", "were not written to @/b/y", "Stopped at @/a/y after 1 of 2 secrets")
+        .contains("moved @/a/x -> @/b/x", "were not written to @/b/y", "Stopped after 1 of 2 secrets")
         .doesNotContain("hidden");
     assertThat(stored("a/y")).isEqualTo("{'k':'hidden'}");
   }

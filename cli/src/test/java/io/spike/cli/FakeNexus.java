@@ -210,6 +210,12 @@ final class FakeNexus
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
       String target = request.getHttpURI().getPathQuery();
       byte[] bytes = MtlsRequest.readBody(request);
+      // The client then sends the requests one by one, which the stubs match.
+      if (target.equals(Routes.SECRETS_BATCH)) {
+        response.setStatus(413);
+        response.write(true, ByteBuffer.allocate(0), callback);
+        return true;
+      }
       if (storesSecrets) {
         response.write(true, ByteBuffer.wrap(serveFromMemory(target, bytes)), callback);
         return true;

@@ -1,5 +1,7 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.BatchRequest;
+import io.spike.api.BatchResponse;
 import io.spike.api.CacheWatchLine;
 import io.spike.api.CacheWatchRequest;
 import io.spike.api.CompareRequest;
@@ -46,6 +48,9 @@ import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.WriteTypedResponse;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Endpoints for secrets. Those under {@code /v1/store} are compatible with SPIKE. */
 public final class SecretEndpoints {
@@ -223,5 +228,23 @@ public final class SecretEndpoints {
       .read(Routes.SECRETS_OFFLINE_COPY, OfflineCopyRequest.class, OfflineCopyResponse.class, "offline copy")
       .fromNearestNode();
 
+  /**
+   * Send many requests at once: reads and writes of JSON and typed secrets and of metadata, details, deletes and undeletes.
+   * Each is authorized, limited, audited and retried like a request of its own, and they succeed or fail independently. Once the
+   * values in the response exceed 4 MiB, further reads get 503 {@code overloaded}; repeat those alone.
+   */
+  public static final Endpoint<BatchRequest, BatchResponse> BATCH = Endpoint
+      .write(Routes.SECRETS_BATCH, BatchRequest.class, BatchResponse.class, "capabilities read");
+
+  private static final Set<String> BATCHED_ROUTES = Stream
+      .of(READ_JSON, WRITE_JSON, WRITE_SECRET, READ_TYPED, WRITE_TYPED, READ_METADATA, WRITE_METADATA, SECRET_DETAILS,
+          DELETE_VERSIONS, UNDELETE_VERSIONS)
+      .map(Endpoint::target).collect(Collectors.toUnmodifiableSet());
+
   private SecretEndpoints() {}
+
+  /** Whether {@link #BATCH} accepts requests with this path and query. */
+  public static boolean isBatched(String target) {
+    return BATCHED_ROUTES.contains(target);
+  }
 }

@@ -5,6 +5,7 @@ import io.spike.api.CopyPlanResponse;
 import io.spike.api.CopyStep;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
@@ -18,18 +19,21 @@ final class CopyPlan {
   private CopyPlan() {}
 
   /** One step for each copy. Throws if any is impossible. */
-  static List<CopyStep> fetch(SpikeClient client, List<CopyPlanRequest.Copy> copies, boolean isMove,
+  static List<CopyStep> fetch(SpikeClient client, Console console, List<CopyPlanRequest.Copy> copies, boolean isMove,
       boolean isValuesOnly) throws CommandException {
     List<CopyStep> steps = new ArrayList<>();
-    while (steps.size() < copies.size()) {
-      int end = Math.min(copies.size(), steps.size() + CopyPlanRequest.MAX_COPIES);
-      CopyPlanResponse page = client.call(SecretEndpoints.PLAN_COPY,
-          new CopyPlanRequest(copies.subList(steps.size(), end), isMove, isValuesOnly));
-      CopyPlanResponse.Refusal refusal = page.refusal();
-      if (refusal != null)
-        throw new CommandException(exitCode(refusal.kind()), "Nothing was changed: " + refusal.message()
-            + (refusal.kind() == CopyPlanResponse.Kind.DENIED ? "" : "."));
-      steps.addAll(page.steps());
+    try (Progress progress = Progress.start(console, "planning", "secrets", copies.size())) {
+      while (steps.size() < copies.size()) {
+        int end = Math.min(copies.size(), steps.size() + CopyPlanRequest.MAX_COPIES);
+        CopyPlanResponse page = client.call(SecretEndpoints.PLAN_COPY,
+            new CopyPlanRequest(copies.subList(steps.size(), end), isMove, isValuesOnly));
+        CopyPlanResponse.Refusal refusal = page.refusal();
+        if (refusal != null)
+          throw new CommandException(exitCode(refusal.kind()), "Nothing was changed: " + refusal.message()
+              + (refusal.kind() == CopyPlanResponse.Kind.DENIED ? "" : "."));
+        steps.addAll(page.steps());
+        progress.advance(page.steps().size());
+      }
     }
     return steps;
   }

@@ -2,8 +2,8 @@ package io.spike.cli.secret;
 
 import io.spike.api.CopyStep;
 import io.spike.api.ReadJsonResponse;
+import io.spike.api.ReadTypedResponse;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
 import io.spike.api.WriteMetadataRequest;
@@ -11,6 +11,7 @@ import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.secret.DeletionId;
 import io.spike.api.wire.RawJson;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
@@ -32,24 +33,22 @@ record CopyRun(SpikeClient client, CopyStep step) {
     return step.destination().path();
   }
 
-  /** Returns the server's warning, or an empty string. */
-  String copy() throws CommandException {
+  void copy(Console console) throws CommandException {
     CopyStep.Write write = step.write();
     // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
     if ((write == null || write.settings() != null)
         && !CurrentSecret.metadata(client, destination()).secret().revision().equals(step.destination().revision()))
       throw concurrentChangeError(destination(), "overwritten");
     if (write == null)
-      return "";
+      return;
     try (TypedSecret values = readValues()) {
-      // The source may have been bound to a workload since the plan.
-      if (!CurrentSecret.metadata(client, source()).secret().attributes().equals(step.source().attributes()))
-        throw concurrentChangeError(source(), "copied");
       if (write.settings() != null)
         writeSettings(write.settings());
-      return write.attributes() == null
+      String warning = write.attributes() == null
           ? values.writeTo(client, destination(), step.destination().version()).warning()
           : writeWithAttributes(write, values);
+      if (!warning.isEmpty())
+        console.notice(destination() + ": " + warning);
     } catch (SpikeException e) {
       CommandException error = FolderOperations.writeError(e, destination(),
           "The values " + (e.outcomeUnknown() ? "may have been" : "were not") + " written to " + destination()
@@ -76,18 +75,22 @@ record CopyRun(SpikeClient client, CopyStep step) {
     }
   }
 
-  /** Only the current version can be read outside the validity period. */
   private TypedSecret read(SecretInfo planned, long version) throws CommandException {
     String path = planned.path();
-    SecretAttributes attributes = planned.attributes();
-    if (version != planned.version() || (attributes.notBefore() == null && attributes.expirationDate() == null))
-      return TypedSecret.read(client, path, version);
-    try (CurrentSecret current = CurrentSecret.read(client, path)
-        .orElseThrow(() -> concurrentChangeError(path, "read"))) {
-      if (current.info().version() != version)
-        throw concurrentChangeError(path, "read");
-      return new TypedSecret(path, new ReadJsonResponse(version, current.data().bytes(), null));
+    // Only this kind of read returns the attributes too, and works outside the validity period.
+    ReadTypedResponse current = version == planned.version() ? CurrentSecret.fetch(client, path).orElse(null) : null;
+    SecretInfo latest = current == null ? CurrentSecret.metadata(client, path).secret() : current.secret();
+    // It may have been bound to a workload since the plan.
+    boolean isAsPlanned = latest.attributes().equals(planned.attributes());
+    if (current != null) {
+      TypedSecret values = new TypedSecret(path, new ReadJsonResponse(latest.version(), current.data(), null));
+      if (isAsPlanned && latest.version() == version)
+        return values;
+      values.close();
     }
+    if (!isAsPlanned)
+      throw concurrentChangeError(path, "copied");
+    return TypedSecret.read(client, path, version);
   }
 
   private String writeWithAttributes(CopyStep.Write write, TypedSecret values) throws CommandException {

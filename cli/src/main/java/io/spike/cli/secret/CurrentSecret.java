@@ -16,6 +16,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -30,12 +31,15 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
 
   /** Reads it even outside its validity period, if the caller may. Empty if it has no current version. An error names the path. */
   public static Optional<CurrentSecret> read(SpikeClient client, String path) throws CommandException {
+    return fetch(client, path).map(response -> new CurrentSecret(response.secret(),
+        RawJson.of(Objects.requireNonNullElseGet(response.data(), () -> RawJson.object(Map.of()))),
+        response.hasCustomMetadata()));
+  }
+
+  /** The response behind {@link #read}. The caller wipes its data. */
+  static Optional<ReadTypedResponse> fetch(SpikeClient client, String path) throws CommandException {
     try {
-      ReadTypedResponse response = client.call(SecretEndpoints.READ_TYPED, new ReadTypedRequest(path, true));
-      byte[] data = response.data();
-      return Optional
-          .of(new CurrentSecret(response.secret(), RawJson.of(data == null ? RawJson.object(Map.of()) : data),
-              response.hasCustomMetadata()));
+      return Optional.of(client.call(SecretEndpoints.READ_TYPED, new ReadTypedRequest(path, true)));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return Optional.empty();

@@ -13,8 +13,10 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -54,23 +56,29 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
     if (!paths.isEmpty())
       UndoAdvice.print(parsed, console,
           "undelete -r " + ShellWord.of(prefix) + " " + FolderUndelete.DELETION + " " + deletion.value());
-    for (int done = 0; done < paths.size(); done++) {
-      String path = paths.get(done);
-      try {
-        String warning = FolderOperations.forDelete(client, deletion)
-            .delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()))
-            .warning();
-        if (!warning.isEmpty() && !warned.contains(path))
-          console.notice(path + ": " + warning);
-      } catch (SpikeException e) {
-        throw FolderOperations.stoppedAtError(
-            FolderOperations.writeError(e, path,
-                path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
-            path, done, paths.size());
-      }
-      console.out().println("deleted " + path);
-      console.out().flush();
+    List<String> done = new ArrayList<>();
+    try {
+      new BatchedTasks(client, console, "deleting").map(paths,
+          (batching, path) -> Map.entry(path, delete(FolderOperations.forDelete(batching, deletion), path)), result -> {
+            String path = result.getKey();
+            done.add(path);
+            if (!result.getValue().isEmpty() && !warned.contains(path))
+              console.notice(path + ": " + result.getValue());
+            console.out().println("deleted " + path);
+          });
+    } catch (CommandException e) {
+      throw FolderOperations.stoppedError(e, done.size(), paths.size());
     }
     return ExitCode.OK;
+  }
+
+  /** Returns the server's warning, or an empty string. */
+  private static String delete(SpikeClient client, String path) throws CommandException {
+    try {
+      return client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty())).warning();
+    } catch (SpikeException e) {
+      throw FolderOperations.writeError(e, path,
+          path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted."));
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
@@ -51,14 +52,17 @@ record FolderDiff(String from, String to, boolean comparesValues, Format format,
     Set<String> gaps = new LinkedHashSet<>();
     long pending = 0;
     List<String> after = List.of();
-    do {
-      CompareResponse page = client.call(SecretEndpoints.COMPARE,
-          new CompareRequest(from, to, comparesValues, List.of(), after));
-      pairs.addAll(page.secrets());
-      gaps.addAll(page.gaps());
-      pending += page.pendingSecrets();
-      after = page.next();
-    } while (!after.isEmpty());
+    try (Progress progress = Progress.start(console, "comparing", "secrets", 0)) {
+      do {
+        CompareResponse page = client.call(SecretEndpoints.COMPARE,
+            new CompareRequest(from, to, comparesValues, List.of(), after));
+        pairs.addAll(page.secrets());
+        gaps.addAll(page.gaps());
+        pending += page.pendingSecrets();
+        after = page.next();
+        progress.advance(page.secrets().size());
+      } while (!after.isEmpty());
+    }
     FolderOperations.reportRotatorSecrets((int) pending, "comparing", console);
     if (pairs.isEmpty())
       throw new CommandException(ExitCode.NOT_FOUND, "No secrets that you may list were found under " + from + " or "

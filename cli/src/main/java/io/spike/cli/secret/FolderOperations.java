@@ -117,10 +117,10 @@ public final class FolderOperations {
     return new CommandException(cause.exitCode(), cause.getMessage() + " " + outcomeMessage);
   }
 
-  /** The error for a command that stops at {@code path}, after it has finished and printed {@code done} secrets. */
-  static CommandException stoppedAtError(CommandException cause, String path, int done, int total) {
-    return cause.withDetail("Stopped at " + path
-        + " after " + done + " of " + formatSecretCount(total) + ". Run the command again to continue.");
+  /** The error for a command that stops after it has finished and printed {@code done} secrets. */
+  static CommandException stoppedError(CommandException cause, int done, int total) {
+    return cause.withDetail(
+        "Stopped after " + done + " of " + formatSecretCount(total) + ". Run the command again to continue.");
   }
 
   public static String formatSecretCount(int secrets) {

@@ -60,7 +60,7 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
   }
 
   private void execute(SpikeClient client, List<CopyPlanRequest.Copy> copies) throws CommandException {
-    List<CopyStep> steps = CopyPlan.fetch(client, copies, false, true);
+    List<CopyStep> steps = CopyPlan.fetch(client, console, copies, false, true);
     for (CopyStep step : steps) {
       requireNoneMissing(reviewed.describeSource(step.source().path()), step.keys().missing());
     }
@@ -72,25 +72,24 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
     CopyPlan.review(steps, parsed, console);
     boolean isDryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
-    List<String> written = new ArrayList<>();
-    for (int done = 0; done < steps.size(); done++) {
-      CopyStep step = steps.get(done);
-      String warning;
-      try {
-        warning = isDryRun || step.write() == null ? "" : new CopyRun(client, step).copy();
-      } catch (CommandException e) {
-        undo.print(written);
-        throw steps.size() > 1 ? FolderOperations.stoppedAtError(e, step.source().path(), done, steps.size()) : e;
-      }
-      console.out().println(describe(step, isDryRun));
-      console.flush();
-      reviewed.reportNewerVersion(console, step.source());
-      if (!warning.isEmpty())
-        console.notice(step.destination().path() + ": " + warning);
-      if (!isDryRun && step.write() != null)
-        written.add(step.destination().path());
+    List<CopyStep> done = new ArrayList<>();
+    try {
+      new BatchedTasks(client, console, "copying").map(steps, (batching, step) -> {
+        if (!isDryRun && step.write() != null)
+          new CopyRun(batching, step).copy(console);
+        return step;
+      }, step -> {
+        done.add(step);
+        console.out().println(describe(step, isDryRun));
+        console.flush();
+        reviewed.reportNewerVersion(console, step.source());
+      });
+    } catch (CommandException e) {
+      throw steps.size() > 1 ? FolderOperations.stoppedError(e, done.size(), steps.size()) : e;
+    } finally {
+      undo.print(done.stream().filter(step -> !isDryRun && step.write() != null).map(step -> step.destination().path())
+          .toList());
     }
-    undo.print(written);
   }
 
   private String describe(CopyStep step, boolean isDryRun) {

@@ -15,6 +15,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ public final class SecretCopy extends ClusterVerb {
 
   private int run(SpikeClient client, Map<String, String> destinations, ReviewedVersions reviewed,
       ParsedArguments parsed, Console console) throws CommandException {
-    List<CopyStep> steps = CopyPlan.fetch(client,
+    List<CopyStep> steps = CopyPlan.fetch(client, console,
         destinations.entrySet().stream().map(pair -> reviewed.toCopy(pair.getKey(), pair.getValue(), List.of()))
             .toList(),
         isMove, parsed.has(NO_METADATA));
@@ -157,32 +158,37 @@ public final class SecretCopy extends ClusterVerb {
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     DeletionId deletion = DeletionId.random();
-    for (int done = 0; done < steps.size(); done++) {
-      CopyStep step = steps.get(done);
-      try {
-        CopyRun run = new CopyRun(client, step);
-        String warning = dryRun ? "" : run.copy();
-        if (!warning.isEmpty())
-          console.notice(step.destination().path() + ": " + warning);
-        if (!dryRun && isMove)
-          run.deleteSource(deletion);
-      } catch (CommandException e) {
-        if (done > 0)
-          undo.print(changedPaths(steps));
-        throw parsed.has(FolderOperations.RECURSIVE)
-            ? FolderOperations.stoppedAtError(e, step.source().path(), done, steps.size())
-            : e;
-      }
-      console.out().println(describe(step, reviewed, dryRun));
-      console.out().flush();
-      reviewed.reportNewerVersion(console, step.source());
-      warnAboutDroppedKeys(step, dryRun, console);
+    List<CopyStep> done = new ArrayList<>();
+    // Exposure reports and undo recognize a move by a write that its delete follows directly.
+    BatchedTasks tasks = isMove
+        ? new BatchedTasks(client, console, "moving", "secrets", 1)
+        : new BatchedTasks(client, console, "copying");
+    try {
+      tasks.map(steps, (batching, step) -> dryRun ? step : carryOut(new CopyRun(batching, step), deletion, console),
+          step -> {
+            done.add(step);
+            console.out().println(describe(step, reviewed, dryRun));
+            console.out().flush();
+            reviewed.reportNewerVersion(console, step.source());
+            warnAboutDroppedKeys(step, dryRun, console);
+          });
+    } catch (CommandException e) {
+      if (!done.isEmpty())
+        undo.print(changedPaths(steps));
+      throw parsed.has(FolderOperations.RECURSIVE) ? FolderOperations.stoppedError(e, done.size(), steps.size()) : e;
     }
     if (isMove && steps.stream().anyMatch(step -> step.version() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
     if (!dryRun && (isMove || parsed.has(FolderOperations.RECURSIVE) || !conflicts.isEmpty()))
       undo.print(changedPaths(steps));
     return ExitCode.OK;
+  }
+
+  private CopyStep carryOut(CopyRun run, DeletionId deletion, Console console) throws CommandException {
+    run.copy(console);
+    if (isMove)
+      run.deleteSource(deletion);
+    return run.step();
   }
 
   private List<String> changedPaths(List<CopyStep> steps) {

@@ -17,8 +17,9 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -110,26 +111,39 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
   /** Returns how many steps were applied. */
   private int applyAll(List<UndoStep> steps) throws CommandException {
     DeletionId deletion = DeletionId.random();
-    int done = 0;
-    // Delete last, so that a moved secret is never missing under both names.
-    for (UndoStep step : steps.stream().sorted(Comparator.comparing(each -> !each.delete().isEmpty())).toList()) {
-      try {
-        apply(step, deletion);
-        done++;
-      } catch (SpikeException e) {
-        // A rejection of one secret must not keep every run from reaching the others.
-        if (e.outcomeUnknown() || !Set.of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND,
-            SpikeException.Kind.INVALID).contains(e.kind()))
-          throw FolderOperations.stoppedAtError(SecretsByPath.errorForPath(e, step.path()), step.path(), done,
-              steps.size());
-        console.notice("skipping " + step.path() + ": "
-            + (e.kind() == SpikeException.Kind.INVALID ? e.getMessage() : "it has changed since the preview"));
+    List<UndoStep> done = new ArrayList<>();
+    try {
+      // Delete last, so that a moved secret is never missing under both names.
+      for (boolean deletes : List.of(false, true)) {
+        new BatchedTasks(client, console, "undoing").map(
+            steps.stream().filter(step -> step.delete().isEmpty() != deletes).toList(),
+            (batching, step) -> applyOrSkip(batching, step, deletion), applied -> applied.ifPresent(done::add));
       }
+    } catch (CommandException e) {
+      throw FolderOperations.stoppedError(e, done.size(), steps.size());
     }
-    return done;
+    return done.size();
   }
 
-  private void apply(UndoStep step, DeletionId deletion) {
+  /** Empty if the step is skipped. */
+  private Optional<UndoStep> applyOrSkip(SpikeClient batching, UndoStep step, DeletionId deletion)
+      throws CommandException {
+    try {
+      apply(batching, step, deletion);
+      return Optional.of(step);
+    } catch (SpikeException e) {
+      // A rejection of one secret must not keep every run from reaching the others.
+      if (e.outcomeUnknown() || !Set
+          .of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND, SpikeException.Kind.INVALID)
+          .contains(e.kind()))
+        throw SecretsByPath.errorForPath(e, step.path()).withDetail("It failed at " + step.path() + ".");
+      console.notice("skipping " + step.path() + ": "
+          + (e.kind() == SpikeException.Kind.INVALID ? e.getMessage() : "it has changed since the preview"));
+      return Optional.empty();
+    }
+  }
+
+  private static void apply(SpikeClient client, UndoStep step, DeletionId deletion) {
     long current = step.current();
     if (!step.undelete().isEmpty()) {
       client.undelete(new RemoveVersionsRequest(step.path(), step.undelete(), false, OptionalLong.of(current)));

@@ -8,9 +8,9 @@ import io.spike.api.TenantDetails;
 import io.spike.api.WhoAmIAnswer;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.BatchedTasks;
 import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
@@ -80,18 +80,13 @@ final class ExportSnapshot {
   List<SecretTree.Secret> read() throws CommandException {
     List<String> found = new ArrayList<>();
     // A list across tenants would skip the sealed ones, whereas a list within one of them fails.
-    ParallelRequests.map(folders(), this::listLiveSecrets, found::addAll);
+    BatchedTasks.ofFolders(client, console).map(folders(), this::listLiveSecrets, found::addAll);
     if (selection.isEverything())
       found.addAll(Folders.listSystemSecrets(client));
     List<String> paths = FolderOperations.withoutRotatorSecrets(selection.folder(), found, "exporting", console);
     List<String> selected = selection instanceof ExportSelection.Hierarchy hierarchy ? select(hierarchy, paths) : paths;
     List<SecretTree.Secret> secrets = new ArrayList<>();
-    try (Progress progress = Progress.start(console, "exporting", "secrets", selected.size())) {
-      ParallelRequests.map(selected, this::read, secret -> {
-        secrets.add(secret);
-        progress.advance(1);
-      });
-    }
+    new BatchedTasks(client, console, "exporting").map(selected, this::read, secrets::add);
     reportOmitted("custom metadata", withCustomMetadata.get());
     reportOmitted("renewal date", withRenewalDate.get());
     return secrets;
@@ -124,11 +119,12 @@ final class ExportSnapshot {
   }
 
   /** Expiry writes no log entry, so the latest position can still list versions that have expired by now. */
-  private List<String> listLiveSecrets(String folder) throws CommandException {
-    List<String> listed = FolderOperations.listLiveSecrets(client, folder);
+  private List<String> listLiveSecrets(SpikeClient batching, String folder) throws CommandException {
+    List<String> listed = FolderOperations.listLiveSecrets(batching, folder);
     if (hasExplicitAsOf)
       return listed;
-    Set<String> liveNow = new HashSet<>(FolderOperations.listLiveSecrets(currentStateClient, folder));
+    Set<String> liveNow = new HashSet<>(
+        FolderOperations.listLiveSecrets(batching.with(currentStateClient.options()), folder));
     List<String> live = new ArrayList<>();
     for (String path : listed) {
       // One that was deleted since the position still belongs to the snapshot: it may have been moved.
@@ -170,8 +166,8 @@ final class ExportSnapshot {
     return folders;
   }
 
-  private SecretTree.Secret read(String path) throws CommandException {
-    CurrentSecret secret = CurrentSecret.read(client, path).orElseThrow(
+  private SecretTree.Secret read(SpikeClient batching, String path) throws CommandException {
+    CurrentSecret secret = CurrentSecret.read(batching, path).orElseThrow(
         () -> new CommandException(ExitCode.CONFLICT, path + " is listed, but its value is no longer available."));
     requireWithinLimit(totalBytes.addAndGet(secret.data().length()));
     if (secret.hasCustomMetadata())

@@ -4,7 +4,6 @@ import io.spike.api.secret.DeletionId;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Progress;
 import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
@@ -12,6 +11,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.secret.BatchedTasks;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.cli.secret.ManagedKeys;
 import io.spike.client.SpikeClient;
@@ -84,14 +84,11 @@ public final class TreeApply extends ClusterVerb {
   private static List<PlannedSecretChange> plan(SpikeClient client, SecretTree tree, boolean prune, Console console)
       throws CommandException {
     List<PlannedSecretChange> plan = new ArrayList<>();
-    try (Progress progress = Progress.start(console, "comparing", "secrets", tree.secrets().size())) {
-      ParallelRequests.map(tree.secrets(), secret -> PlannedSecretChange.plan(client, secret, console), change -> {
-        plan.add(change);
-        progress.advance(1);
-      });
+    BatchedTasks tasks = new BatchedTasks(client, console, "comparing");
+    try {
+      tasks.map(tree.secrets(), (batching, secret) -> PlannedSecretChange.plan(batching, secret, console), plan::add);
       if (prune)
-        ParallelRequests.map(findUnlistedSecrets(client, tree, console),
-            path -> PlannedSecretChange.prune(client, path), plan::add);
+        tasks.map(findUnlistedSecrets(client, tree, console), PlannedSecretChange::prune, plan::add);
     } catch (CommandException e) {
       throw e.withDetail("Nothing was changed.");
     }
@@ -104,8 +101,8 @@ public final class TreeApply extends ClusterVerb {
     PruneScope scope = tree.pruneScope();
     Set<String> comparedFolders = tree.paths().stream().flatMap(path -> SecretTree.enclosingFolders(path).stream())
         .collect(Collectors.toSet());
-    ParallelRequests.map(scope.folders(),
-        folder -> Map.entry(folder, Folders.listReadableSecrets(client, folder)),
+    BatchedTasks.ofFolders(client, console).map(scope.folders(),
+        (batching, folder) -> Map.entry(folder, Folders.listReadableSecrets(batching, folder)),
         listing -> {
           // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
           if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
@@ -147,15 +144,15 @@ public final class TreeApply extends ClusterVerb {
     Consumer<PlannedSecretChange> report = change -> {
       done.add(change);
       console.out().println(change.describe(false));
-      console.out().flush();
     };
+    BatchedTasks tasks = new BatchedTasks(client, console, "applying");
     try {
       // Prune only after all writes have succeeded, so that a renamed secret is never missing under both names.
-      ParallelRequests.map(plan.stream().filter(change -> change.desired() != null).toList(),
-          change -> change.apply(client, console),
+      tasks.map(plan.stream().filter(change -> change.desired() != null).toList(),
+          (batching, change) -> change.apply(batching, console),
           report);
-      ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(),
-          change -> change.apply(FolderOperations.forDelete(client, deletion), console),
+      tasks.map(plan.stream().filter(change -> change.desired() == null).toList(),
+          (batching, change) -> change.apply(FolderOperations.forDelete(batching, deletion), console),
           report);
     } catch (CommandException e) {
       throw e.withDetail("Stopped after " + done.stream().filter(PlannedSecretChange::isDrift).count() + " of "

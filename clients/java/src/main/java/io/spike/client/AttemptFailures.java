@@ -15,7 +15,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
@@ -51,9 +51,8 @@ final class AttemptFailures {
     };
   }
 
-  static AttemptFailure errorResponse(URI address, HttpResponse<byte[]> response) {
-    int status = response.statusCode();
-    Reason reason = status == 503 ? Reason.fromWire(response.headers().firstValue(Headers.REASON).orElse(null)) : null;
+  static AttemptFailure errorResponse(URI address, int status, HttpHeaders headers, byte[] body) {
+    Reason reason = status == 503 ? Reason.fromWire(headers.firstValue(Headers.REASON).orElse(null)) : null;
     RetryDecision retryDecision = switch (status) {
       case 502, 504 -> RetryDecision.UNKNOWN;
       case 503 -> switch (reason) {
@@ -64,21 +63,21 @@ final class AttemptFailures {
       };
       default -> RetryDecision.FINAL;
     };
-    String similarPath = similarPath(response);
-    String text = response.headers().firstValue(Headers.MESSAGE)
+    String similarPath = similarPath(headers);
+    String text = headers.firstValue(Headers.MESSAGE)
         .map(message -> AttemptFailure.SERVER_MESSAGE_PREFIX + message)
         .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
         + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
-    return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response),
-        similarPath, errorCause(response), response.headers().firstValue(Headers.REQUEST_ID).isPresent(), null);
+    return new AttemptFailure(address, text, status, code(status, body), reason, retryDecision, currentVersion(headers),
+        similarPath, errorCause(headers), headers.firstValue(Headers.REQUEST_ID).isPresent(), null);
   }
 
-  private static ErrorCause errorCause(HttpResponse<byte[]> response) {
-    return response.headers().firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElse(ErrorCause.OTHER);
+  private static ErrorCause errorCause(HttpHeaders headers) {
+    return headers.firstValue(Headers.CAUSE).map(ErrorCause::fromWire).orElse(ErrorCause.OTHER);
   }
 
-  private static @Nullable String similarPath(HttpResponse<byte[]> response) {
-    String path = response.headers().firstValue(Headers.NEIGHBOUR).orElse(null);
+  private static @Nullable String similarPath(HttpHeaders headers) {
+    String path = headers.firstValue(Headers.NEIGHBOUR).orElse(null);
     try {
       return path == null ? null : URLDecoder.decode(path, UTF_8);
     } catch (IllegalArgumentException ignored) {
@@ -86,19 +85,19 @@ final class AttemptFailures {
     }
   }
 
-  private static long currentVersion(HttpResponse<byte[]> response) {
+  private static long currentVersion(HttpHeaders headers) {
     try {
-      return response.headers().firstValueAsLong(Headers.CURRENT_VERSION).orElse(-1);
+      return headers.firstValueAsLong(Headers.CURRENT_VERSION).orElse(-1);
     } catch (NumberFormatException ignored) {
       return -1;
     }
   }
 
-  private static ErrorCode code(HttpResponse<byte[]> response) {
-    if (!CODE_IN_BODY_STATUSES.contains(response.statusCode()))
-      return ErrorCode.fromStatus(response.statusCode());
+  private static ErrorCode code(int status, byte[] body) {
+    if (!CODE_IN_BODY_STATUSES.contains(status))
+      return ErrorCode.fromStatus(status);
     try {
-      ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(response.body()).err();
+      ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(body).err();
       return bodyCode == null ? ErrorCode.GEN_GENERAL_FAILURE : bodyCode;
     } catch (BadMessageException ignored) {
       return ErrorCode.GEN_GENERAL_FAILURE;

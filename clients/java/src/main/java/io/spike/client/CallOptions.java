@@ -2,8 +2,11 @@ package io.spike.client;
 
 import io.spike.api.AsOf;
 import io.spike.api.Consistency;
+import io.spike.api.Headers;
 import io.spike.api.secret.Validation;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,18 @@ public record CallOptions(@Nullable String requestId, @Nullable Duration deadlin
       throw new IllegalArgumentException("the deadline must be at most " + MAX_DEADLINE.toMinutes()
           + " minutes: a write retried for longer could be applied twice");
     }
+  }
+
+  /** The request headers that express these options. */
+  Map<String, String> headers(String id) {
+    Map<String, String> headers = new HashMap<>(Map.of(Headers.REQUEST_ID, id));
+    if (asOf != null)
+      headers.put(Headers.AS_OF, asOf.toString());
+    if (!consistency.equals(Consistency.LINEARIZABLE))
+      headers.put(Headers.CONSISTENCY, consistency.toString());
+    if (unlessManaged)
+      headers.put(Headers.UNLESS_MANAGED, "true");
+    return headers;
   }
 
   /** Returns a copy with the given request ID. */

@@ -1,7 +1,8 @@
 package io.spike.client;
 
-import io.spike.api.AsOf;
 import io.spike.api.Backoff;
+import io.spike.api.BatchRequest;
+import io.spike.api.BatchResponse;
 import io.spike.api.Consistency;
 import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
@@ -9,6 +10,8 @@ import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.wire.BadMessageException;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.Identity;
@@ -17,18 +20,23 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -111,6 +119,65 @@ final class RetryingCaller implements AutoCloseable {
   Response callWithPosition(Operation operation, CallOptions options) {
     Call call = newCall(operation, options);
     return new Response(observe(call, call::run), call.position);
+  }
+
+  /** The response to one request of a batch, and whether an earlier attempt of that batch may have taken effect. */
+  record Carried(URI address, BatchResponse.Item response, boolean outcomeUnknown) {}
+
+  /** Sends a batch, and returns its responses in order. */
+  List<Carried> callBatch(BatchRequest batch, CallOptions options) {
+    byte[] request = SecretEndpoints.BATCH.requestCodec().encode(batch);
+    Call call = newCall(new Operation(SecretEndpoints.BATCH, request),
+        new CallOptions(null, options.deadline(), Consistency.LINEARIZABLE, null));
+    byte[] body = EMPTY;
+    try {
+      body = observe(call, call::run);
+      return SecretEndpoints.BATCH.responseCodec().decode(body).responses().stream()
+          .map(item -> new Carried(call.lastAddress, item, call.outcomeUnknown)).toList();
+    } catch (BadMessageException e) {
+      throw call.toException(new AttemptFailure(call.lastAddress, "sent an invalid response: " + e.getMessage(), OK,
+          ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.UNKNOWN, e));
+    } finally {
+      Arrays.fill(request, (byte) 0);
+      Arrays.fill(body, (byte) 0);
+    }
+  }
+
+  /**
+   * Completes a call whose first attempt was part of a batch.
+   *
+   * @param options with the ID that it had there
+   * @param repetitions a permit is held while the call is repeated alone
+   */
+  Response complete(Operation operation, CallOptions options, Carried carried, Semaphore repetitions) {
+    BatchResponse.Item item = carried.response;
+    Call call = newCall(operation, options);
+    if (item.status() == OK) {
+      call.learnPosition(item.headers().getOrDefault(Headers.POSITION, ""));
+      return new Response(item.body(), call.position);
+    }
+    Map<String, List<String>> headers = new HashMap<>();
+    item.headers().forEach((name, value) -> headers.put(name, List.of(value)));
+    AttemptFailure failure = AttemptFailures.errorResponse(carried.address, (int) item.status(),
+        HttpHeaders.of(headers, (name, value) -> true), item.body());
+    call.outcomeUnknown = carried.outcomeUnknown || failure.retryDecision() == RetryDecision.UNKNOWN;
+    if (failure.retryDecision() == RetryDecision.FINAL && !failure.isInvalidToken()
+        && failure.code() != ErrorCode.TENANT_RATE_REACHED)
+      throw call.toException(failure);
+    return callAlone(operation, options, call.outcomeUnknown, repetitions);
+  }
+
+  /** For a call that a batch does not carry. It waits for the tenant's rate limit, which a batch reaches much sooner than single calls. */
+  Response callAlone(Operation operation, CallOptions options, boolean outcomeUnknown, Semaphore permits) {
+    permits.acquireUninterruptibly();
+    try {
+      Call call = newCall(operation, options);
+      call.outcomeUnknown = outcomeUnknown;
+      call.waitsForRateLimit = true;
+      return new Response(observe(call, call::run), call.position);
+    } finally {
+      permits.release();
+    }
   }
 
   /** For a background stream, whose duration and cancellation would distort the application's metrics. */
@@ -219,6 +286,8 @@ final class RetryingCaller implements AutoCloseable {
     /** Empty for none. */
     private String token;
     private boolean tokenReplaced;
+    private boolean waitsForRateLimit;
+    private URI lastAddress = settings.addresses().getFirst();
     /** The position in the last response. */
     private @Nullable Position position;
 
@@ -255,6 +324,10 @@ final class RetryingCaller implements AutoCloseable {
         }
         if (skipOlderNode(address, failure))
           continue;
+        if (waitsForRateLimit && failure.code() == ErrorCode.TENANT_RATE_REACHED) {
+          pauseBetweenRounds(failure);
+          continue;
+        }
         recordFailure(address, failure);
         if (failure.retryDecision() != RetryDecision.FINAL)
           checkOpen();
@@ -402,6 +475,7 @@ final class RetryingCaller implements AutoCloseable {
 
     private Result attempt(URI address) {
       attempts++;
+      lastAddress = address;
       long start = System.nanoTime();
       HttpResponse<byte[]> response;
       try {
@@ -422,22 +496,17 @@ final class RetryingCaller implements AutoCloseable {
       response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
       return response.statusCode() == OK
           ? new Result(response.body(), null)
-          : new Result(EMPTY, AttemptFailures.errorResponse(address, response));
+          : new Result(EMPTY,
+              AttemptFailures.errorResponse(address, response.statusCode(), response.headers(), response.body()));
     }
 
     private HttpRequest request(URI address) {
       long timeout = Math.max(1, attemptTimeoutNanos());
       HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address + operation.target()))
-          .timeout(Duration.ofNanos(timeout)).header(Headers.REQUEST_ID, requestId);
+          .timeout(Duration.ofNanos(timeout));
+      options.headers(requestId).forEach(builder::header);
       if (!token.isEmpty())
         builder.header("Authorization", "Bearer " + token);
-      AsOf asOf = options.asOf();
-      if (asOf != null)
-        builder.header(Headers.AS_OF, asOf.toString());
-      if (!options.consistency().equals(Consistency.LINEARIZABLE))
-        builder.header(Headers.CONSISTENCY, options.consistency().toString());
-      if (options.unlessManaged())
-        builder.header(Headers.UNLESS_MANAGED, "true");
       StreamedCall streamed = operation.streamed();
       // A large stream would delay small requests that share its connection.
       if (streamed != null)

@@ -1,6 +1,7 @@
 package io.spike.client;
 
 import io.spike.api.AuditBundle;
+import io.spike.api.BatchRequest;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.Consistency;
 import io.spike.api.ConsistencyProof;
@@ -72,6 +73,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +89,10 @@ public final class SpikeClient implements AutoCloseable {
 
   private final RetryingCaller caller;
   private final CallOptions options;
+  private final @Nullable Batch batch;
 
-  private SpikeClient(RetryingCaller caller, CallOptions options) {
+  private SpikeClient(RetryingCaller caller, CallOptions options, @Nullable Batch batch) {
+    this.batch = batch;
     this.caller = caller;
     this.options = options;
   }
@@ -103,7 +108,7 @@ public final class SpikeClient implements AutoCloseable {
       System.getLogger(SpikeClient.class.getName()).log(System.Logger.Level.WARNING,
           "the isNexus predicate accepts IDs of other workloads, so any workload with an SVID can pose as SPIKE and receive "
               + "secrets and tokens; accept only the IDs at or below spiffe://<trust domain>/spike/nexus");
-    return new SpikeClient(new RetryingCaller(settings, observer), CallOptions.DEFAULT);
+    return new SpikeClient(new RetryingCaller(settings, observer), CallOptions.DEFAULT, null);
   }
 
   private static boolean acceptsAnyWorkload(ClientSettings settings) {
@@ -117,7 +122,25 @@ public final class SpikeClient implements AutoCloseable {
 
   /** Returns a client that shares this one's connections but uses the given call options. */
   public SpikeClient with(CallOptions callOptions) {
-    return new SpikeClient(caller, callOptions);
+    return new SpikeClient(caller, callOptions, batch);
+  }
+
+  /**
+   * Runs up to {@link BatchRequest#MAX_REQUESTS} tasks concurrently, and sends their calls about single secrets in batches.
+   *
+   * @param tasks each makes one call at a time, through the client that it is given, and never waits for another task
+   * @return the results, in order
+   */
+  public <R> List<CompletableFuture<R>> runInBatches(List<Function<SpikeClient, R>> tasks) {
+    Batch shared = new Batch(caller, tasks.size());
+    SpikeClient client = new SpikeClient(caller, options, shared);
+    return tasks.stream().map(task -> CompletableFuture.supplyAsync(() -> {
+      try {
+        return task.apply(client);
+      } finally {
+        shared.endTask();
+      }
+    }, Thread::startVirtualThread)).toList();
   }
 
   /** Returns the options applied to this client's calls. */
@@ -142,7 +165,10 @@ public final class SpikeClient implements AutoCloseable {
     byte[] body = endpoint.hasBody() ? endpoint.requestCodec().encode(request) : null;
     SpikeException failure = null;
     try {
-      RetryingCaller.Response response = caller.callWithPosition(new Operation(endpoint, body), options);
+      Operation operation = new Operation(endpoint, body);
+      RetryingCaller.Response response = batch == null
+          ? caller.callWithPosition(operation, options)
+          : batch.call(operation, options);
       return new Positioned<>(decode(response.body(), endpoint.responseCodec()), response.position());
     } catch (SpikeException e) {
       failure = e;

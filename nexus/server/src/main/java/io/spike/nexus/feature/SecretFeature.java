@@ -1,6 +1,7 @@
 package io.spike.nexus.feature;
 
 import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.api.spike.BatchRoutes;
 import io.spike.nexus.api.spike.CacheWatchRoutes;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.CopyRoutes;
@@ -83,6 +84,7 @@ public final class SecretFeature {
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));
       routes.addAll(UndoRoutes.of(undo));
+      routes.addAll(BatchRoutes.of());
       routes.addAll(CopyRoutes.of(call -> new CallerReads(call, store, reader, secrets)));
       routes.addAll(EnvFileRoutes.of(() -> store.state().position()));
       routes.addAll(MountAliasRoutes.of(aliases));

@@ -1,5 +1,7 @@
 package io.spike.nexus.http;
 
+import io.spike.api.BatchRequest;
+import io.spike.api.BatchResponse;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
@@ -44,6 +46,11 @@ public interface HttpRequest {
 
   /** The SPIFFE ID of the client certificate, verified on each call. */
   SpiffeId peer() throws PeerRefusedException;
+
+  /** Runs requests that this one carries, each with its credentials. Blocks until all have ended. */
+  default BatchResponse runBatch(BatchRequest batch) throws InterruptedException {
+    throw new UnsupportedOperationException("this request cannot carry others");
+  }
 
   /** The client's address, for the audit record. */
   String address();

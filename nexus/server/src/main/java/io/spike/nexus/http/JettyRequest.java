@@ -1,5 +1,7 @@
 package io.spike.nexus.http;
 
+import io.spike.api.BatchRequest;
+import io.spike.api.BatchResponse;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.http.BodyTooLargeException;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +29,7 @@ final class JettyRequest implements HttpRequest {
   private final StreamingBody bodyStream;
   private final String path;
   private volatile boolean bodyReadStarted;
+  private @Nullable BatchRun batchRun;
   /** Decoded lazily. */
   private volatile @Nullable Fields query;
 
@@ -35,6 +39,15 @@ final class JettyRequest implements HttpRequest {
     this.deadline = deadline;
     this.path = String.valueOf(request.getHttpURI().getPath());
     this.bodyStream = new StreamingBody(request, request.getLength(), deadline);
+  }
+
+  void setBatchRun(BatchRun run) {
+    batchRun = run;
+  }
+
+  @Override
+  public BatchResponse runBatch(BatchRequest batch) throws InterruptedException {
+    return Objects.requireNonNull(batchRun).run(batch);
   }
 
   @Override

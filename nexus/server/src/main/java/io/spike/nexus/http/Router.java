@@ -93,7 +93,7 @@ public final class Router extends Handler.Abstract {
     Instant deadline = Instant.now().plus(Call.TIME_LIMIT);
     Exchange exchange = new Exchange(request, response, deadline);
     try {
-      RouteMatch<?> match = exchange.findRoute();
+      RouteMatch<?> match = findRoute(exchange.api, exchange.in, node);
       AdmissionControl.Ticket ticket = admission
           .admit(
               match.route().streamed() || METHODS_WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
@@ -118,6 +118,34 @@ public final class Router extends Handler.Abstract {
     }
   }
 
+  static RouteMatch<?> findRoute(Api api, HttpRequest in, NodeState node) throws Failure {
+    Optional<Failure> notReady = node.notReadyFailure();
+    Optional<Failure> belowFloor = notReady.isPresent() ? Optional.empty() : node.belowFloorFailure();
+    RouteMatch<?> match;
+    try {
+      match = api.find(in, notReady);
+    } catch (Failure e) {
+      // A missing mount must not look like missing data.
+      throw belowFloor.orElse(e);
+    } catch (RuntimeException e) {
+      // Finding a mount reads the store.
+      throw Failures.of(e);
+    }
+    if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
+      throw notReady.get();
+    }
+    if (belowFloor.isPresent() && !match.route().isServedIfNotReady()
+        && !match.route().operation().isServedBelowFloor()) {
+      throw belowFloor.get();
+    }
+    // Even a route that works on an unready node would hang when its response is recorded.
+    Optional<Failure> stalled = node.stallFailure();
+    if (stalled.isPresent() && match.route().operation().isRecorded()) {
+      throw stalled.get();
+    }
+    return match;
+  }
+
   /** One request and its response. */
   private final class Exchange {
     private final Request request;
@@ -136,36 +164,9 @@ public final class Router extends Handler.Abstract {
       this.context = new RequestContext(id, node.now());
     }
 
-    private RouteMatch<?> findRoute() throws Failure {
-      Optional<Failure> notReady = node.notReadyFailure();
-      Optional<Failure> belowFloor = notReady.isPresent() ? Optional.empty() : node.belowFloorFailure();
-      RouteMatch<?> match;
-      try {
-        match = api.find(in, notReady);
-      } catch (Failure e) {
-        // A missing mount must not look like missing data.
-        throw belowFloor.orElse(e);
-      } catch (RuntimeException e) {
-        // Finding a mount reads the store.
-        throw Failures.of(e);
-      }
-      if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
-        throw notReady.get();
-      }
-      if (belowFloor.isPresent() && !match.route().isServedIfNotReady()
-          && !match.route().operation().isServedBelowFloor()) {
-        throw belowFloor.get();
-      }
-      // Even a route that works on an unready node would hang when its response is recorded.
-      Optional<Failure> stalled = node.stallFailure();
-      if (stalled.isPresent() && match.route().operation().isRecorded()) {
-        throw stalled.get();
-      }
-      return match;
-    }
-
     private void run(RouteMatch<?> match, Instant deadline, AdmissionControl.Ticket ticket, Callback callback) {
       try (var _ = MDC.putCloseable(MDC_REQUEST_KEY, id.value())) {
+        in.setBatchRun(new BatchRun(api, in, ticket, deadline, pipeline, admission, node, auditStream));
         HttpResponse result;
         try {
           result = admitResponse(pipeline.run(api, match, in, id, deadline, context), ticket);

@@ -1,0 +1,78 @@
+package io.spike.cli.secret;
+
+import io.spike.api.BatchRequest;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
+import io.spike.cli.line.CommandException;
+import io.spike.client.SpikeClient;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs a task for each of many secrets, in batches and with a progress counter. The batches start small, so that a mistake that
+ * affects all secrets ends the command after one.
+ *
+ * @param activity for the counter, such as "copying"
+ * @param maxBatch 1 if each task must end before the next starts
+ */
+public record BatchedTasks(SpikeClient client, Console console, String activity, String unit, int maxBatch) {
+
+  private static final int GROWTH = 4;
+
+  /** Makes its requests through {@code client}. */
+  @FunctionalInterface
+  public interface Task<T, R> {
+    R run(SpikeClient client, T item) throws CommandException;
+  }
+
+  public BatchedTasks(SpikeClient client, Console console, String activity) {
+    this(client, console, activity, "secrets", BatchRequest.MAX_REQUESTS);
+  }
+
+  public static BatchedTasks ofFolders(SpikeClient client, Console console) {
+    return new BatchedTasks(client, console, "listing", "folders", BatchRequest.MAX_REQUESTS);
+  }
+
+  /**
+   * Passes the results to {@code results} in the order of {@code items}, on the calling thread. After a failure it starts no more
+   * tasks, still passes on the results of that batch, and then throws the first failure.
+   */
+  public <T, R> void map(List<T> items, Task<T, R> task, Consumer<R> results) throws CommandException {
+    try (Progress progress = Progress.start(console, activity, unit, items.size())) {
+      for (int from = 0, size = 1; from < items.size(); from += size, size = Math.min(GROWTH * size, maxBatch)) {
+        List<T> batch = items.subList(from, Math.min(items.size(), from + size));
+        collect(client.runInBatches(batch.stream().map(item -> bind(task, item)).toList()), results);
+        console.out().flush();
+        progress.advance(batch.size());
+      }
+    }
+  }
+
+  private static <T, R> Function<SpikeClient, R> bind(Task<T, R> task, T item) {
+    return batching -> {
+      try {
+        return task.run(batching, item);
+      } catch (CommandException e) {
+        throw new CompletionException(e);
+      }
+    };
+  }
+
+  private static <R> void collect(List<CompletableFuture<R>> running, Consumer<R> results) throws CommandException {
+    CompletionException failure = null;
+    for (CompletableFuture<R> each : running) {
+      try {
+        results.accept(each.join());
+      } catch (CompletionException e) {
+        failure = failure == null ? e : failure;
+      }
+    }
+    if (failure != null && failure.getCause() instanceof CommandException cause)
+      throw cause;
+    if (failure != null)
+      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+  }
+}
