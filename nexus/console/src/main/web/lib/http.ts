@@ -78,7 +78,7 @@ export async function send(target: string, body: string | undefined, options: Op
   }
 }
 
-let unconfirmed: { request: string; requestId: string } | undefined;
+let unconfirmed: { request: string; requestId: string; isOutcomeUnknown: boolean } | undefined;
 
 /** Makes the next write a new one, even if it equals the last. */
 export function forgetUnconfirmedWrite(): void {
@@ -88,14 +88,18 @@ export function forgetUnconfirmedWrite(): void {
 /** A write that repeats the previous, unconfirmed one gets its ID, so that Nexus applies it only once. */
 export async function sendWrite(target: string, body: string): Promise<string> {
   const request = target + body;
-  const requestId = unconfirmed?.request === request ? unconfirmed.requestId : crypto.randomUUID();
+  const earlier = unconfirmed?.request === request ? unconfirmed : undefined;
+  const requestId = earlier?.requestId ?? crypto.randomUUID();
   unconfirmed = undefined;
   try {
     return await send(target, body, { requestId });
   } catch (error) {
-    if (error instanceof ApiError && (error.status === 0 || error.status >= 500)) {
-      unconfirmed = { request, requestId };
-      error.isOutcomeUnknown = ["", "timeout", "no-leader"].includes(error.reason) && !error.code.startsWith("tenant_");
+    // These statuses say nothing about an earlier attempt.
+    if (error instanceof ApiError && ([0, 423, 429].includes(error.status) || error.status >= 500)) {
+      error.isOutcomeUnknown =
+        Boolean(earlier?.isOutcomeUnknown) ||
+        (["", "timeout", "no-leader"].includes(error.reason) && !error.code.startsWith("tenant_"));
+      unconfirmed = { request, requestId, isOutcomeUnknown: error.isOutcomeUnknown };
     }
     throw error;
   }

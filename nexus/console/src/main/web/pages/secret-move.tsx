@@ -22,7 +22,8 @@ export function MoveDialog(props: SecretDialogProps) {
   const { path, versions, nonSecretKeys = [] } = details;
   const conflict = useConflict(props);
   const [target, setTarget] = useState(path);
-  const [exists, setExists] = useState(false);
+  /** The revision of the destination that the user has been warned about. */
+  const [warned, setWarned] = useState<string>();
   const permission = usePermission(
     target,
     details.attributes ? "secret terms" : "secret put",
@@ -33,8 +34,8 @@ export function MoveDialog(props: SecretDialogProps) {
   const move = async (cas: number, overwrite: boolean) => {
     const destination = destinationOf(path, target);
     const step = await planCopy({ source: path, destination }, cas, true);
-    if ((step.overwrites || step.keys.managed) && !overwrite) {
-      setExists(true);
+    if ((step.overwrites || step.keys.managed) && !(overwrite && warned === step.destination.revision)) {
+      setWarned(step.destination.revision);
       throw new Error(`nothing was changed: ${describeLoss(step)}`);
     }
     await runCopy(step);
@@ -63,7 +64,7 @@ export function MoveDialog(props: SecretDialogProps) {
         value={target}
         onInput={(event) => {
           setTarget(event.currentTarget.value);
-          setExists(false);
+          setWarned(undefined);
         }}
       />
       {permission.notice}
@@ -76,7 +77,7 @@ export function MoveDialog(props: SecretDialogProps) {
         <p>Keys are not marked as not secret at the new path: only a superuser or the tenant's pilot may do that.</p>
       )}
       <p class="muted">The values are not shown, but the audit log records that you read them.</p>
-      {exists && <Checkbox label="Write a new version there, and replace its metadata" name="overwrite" />}
+      {warned && <Checkbox key={warned} label="Write a new version there, and replace its metadata" name="overwrite" />}
       <ConflictNotice conflict={conflict} />
     </ActionDialog>
   );

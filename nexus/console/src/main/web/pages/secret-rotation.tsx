@@ -19,6 +19,10 @@ function RevocationWarnings({ rotation }: { rotation: Schema["Rotation"] }) {
   const { data, error } = useLoad(rotation.path, (signal) => api.impact({ path: rotation.path }, { signal }));
   if (error) return <p>Its copies and derived keys could not be checked: {(error as Error).message}.</p>;
   if (!data) return <p>Searching for copies of the credential…</p>;
+  // A node that is not upgraded yet does not describe them.
+  if (!data.effects && (data.incomplete || [data.copies, data.stalledKeys, data.syncedPaths].flat().length > 0)) {
+    return <p>It may have copies or derived keys that stop working. To list them, run 'spike secret rotation get'.</p>;
+  }
   return (
     <>
       {data.effects?.map((phrase) => (

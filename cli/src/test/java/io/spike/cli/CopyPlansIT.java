@@ -172,6 +172,18 @@ class CopyPlansIT {
   }
 
   @Test
+  void attemptOnSuspendedTenantIsRecordedThere() {
+    admin("tenant suspend " + tenant, ExitCode.OK);
+    try {
+      admin("secret copy @/a/x @/b", ExitCode.NOT_READY);
+    } finally {
+      admin("tenant resume " + tenant, ExitCode.OK);
+    }
+    assertThat(run(nexus.shell("spike/pilot/scope/" + root), "audit query -f json --path @/a/x", ExitCode.OK))
+        .contains("tenant_suspended");
+  }
+
+  @Test
   void comparisonPagesThroughUnevenFolders() {
     List<String> expected = new ArrayList<>(List.of("x", "y"));
     RealNexus.forEachConcurrently(0, 230, i -> put("a/%03d".formatted(i), "{'k':'1'}"));

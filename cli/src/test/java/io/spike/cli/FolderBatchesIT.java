@@ -83,13 +83,14 @@ class FolderBatchesIT {
   void deniedSecretStopsCommandAfterItsBatch() {
     fill(9, "");
     run("access grant " + userId + " @/a/ --as reader");
-    List.of(0, 1, 3, 4, 5).forEach(i -> run("access grant " + userId + " @/a/" + i + " --as editor"));
+    List.of(0, 1, 4, 5).forEach(i -> run("access grant " + userId + " @/a/" + i + " --as editor"));
 
     Shell.Result result = nexus.shell(tenant).run("secret delete -r " + root + "/a --yes");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
-    assertThat(result.err()).contains(root + "/a/2 was not deleted", "Stopped after 4 of 9 secrets");
-    assertThat(result.out().lines().map(line -> line.substring(line.length() - 1))).containsExactly("0", "1", "3", "4");
+    assertThat(result.err()).contains(root + "/a/2 was not deleted", root + "/a/3 was not deleted",
+        "Stopped after 3 of 9 secrets");
+    assertThat(result.out().lines().map(line -> line.substring(line.length() - 1))).containsExactly("0", "1", "4");
     assertThat(nexus.admin.readMetadata(root + "/a/5").currentVersion()).isEqualTo(1);
   }
 

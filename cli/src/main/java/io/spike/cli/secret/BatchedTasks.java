@@ -5,7 +5,9 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -38,7 +40,7 @@ public record BatchedTasks(SpikeClient client, Console console, String activity,
 
   /**
    * Passes the results to {@code results} in the order of {@code items}, on the calling thread. After a failure it starts no more
-   * tasks, still passes on the results of that batch, and then throws the first failure.
+   * tasks, still passes on the results of that batch, and then throws the first failure, with the others as details.
    */
   public <T, R> void map(List<T> items, Task<T, R> task, Consumer<R> results) throws CommandException {
     try (Progress progress = Progress.start(console, activity, unit, items.size())) {
@@ -62,17 +64,24 @@ public record BatchedTasks(SpikeClient client, Console console, String activity,
   }
 
   private static <R> void collect(List<CompletableFuture<R>> running, Consumer<R> results) throws CommandException {
-    CompletionException failure = null;
+    List<Throwable> failures = new ArrayList<>();
     for (CompletableFuture<R> each : running) {
       try {
         results.accept(each.join());
       } catch (CompletionException e) {
-        failure = failure == null ? e : failure;
+        failures.add(Objects.requireNonNullElse(e.getCause(), e));
       }
     }
-    if (failure != null && failure.getCause() instanceof CommandException cause)
-      throw cause;
-    if (failure != null)
-      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+    if (failures.isEmpty())
+      return;
+    if (!(failures.getFirst() instanceof CommandException error))
+      throw failures.getFirst() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(failures.getFirst());
+    // Each message says what became of its secret, and some writes may have taken effect.
+    for (String other : failures.stream().map(each -> String.valueOf(each.getMessage())).distinct().skip(1).toList()) {
+      error = error.withDetail(other);
+    }
+    throw error;
   }
 }

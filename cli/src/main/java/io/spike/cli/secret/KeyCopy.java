@@ -81,7 +81,7 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
       }, step -> {
         done.add(step);
         console.out().println(describe(step, isDryRun));
-        console.flush();
+        console.out().flush();
         reviewed.reportNewerVersion(console, step.source());
       });
     } catch (CommandException e) {

@@ -136,7 +136,9 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
       if (e.outcomeUnknown() || !Set
           .of(SpikeException.Kind.CONFLICT, SpikeException.Kind.NOT_FOUND, SpikeException.Kind.INVALID)
           .contains(e.kind()))
-        throw SecretsByPath.errorForPath(e, step.path()).withDetail("It failed at " + step.path() + ".");
+        throw FolderOperations.writeError(e, step.path(),
+            "The change to " + step.path()
+                + (e.outcomeUnknown() ? " may have been undone." : " was not fully undone."));
       console.notice("skipping " + step.path() + ": "
           + (e.kind() == SpikeException.Kind.INVALID ? e.getMessage() : "it has changed since the preview"));
       return Optional.empty();

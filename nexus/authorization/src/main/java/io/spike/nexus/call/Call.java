@@ -8,7 +8,9 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,8 @@ public final class Call {
   private final ReadMode mode;
   private final TenantRateLimit rateLimit;
   private final DenialSink denials;
+  private final Set<Integer> countedTenants = new HashSet<>();
   private final AuditDetails audit = new AuditDetails();
-  private boolean countedAgainstRateLimit;
   private boolean isUnlessManaged;
   private boolean hasClientRequestId;
   private Instant deadline;
@@ -77,7 +79,7 @@ public final class Call {
     });
   }
 
-  /** A call of the same request for another access, which is yet to be authorized. The rate limit counts the request once. */
+  /** A call of the same request for another access, which is yet to be authorized. */
   public Call forAccess(Operation operation, String resource) {
     return new Call(permissions.forAccess(operation, resource), requestId, mode, deadline, this::countAgainstRateLimit,
         denials);
@@ -130,11 +132,11 @@ public final class Call {
     countAgainstRateLimit(tenant);
   }
 
-  /** Counts the request once, also if the tenant is suspended. */
+  /** Counts the request once for each tenant, also if the tenant is suspended. */
   public void countAgainstRateLimit(Tenant tenant) throws Failure {
-    if (!countedAgainstRateLimit) {
+    if (!countedTenants.contains(tenant.number())) {
       rateLimit.acquire(tenant);
-      countedAgainstRateLimit = true;
+      countedTenants.add(tenant.number());
     }
   }
 

@@ -4,6 +4,7 @@ import io.spike.api.ErrorCode;
 import io.spike.api.ListKeysResponse;
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -114,7 +115,7 @@ public final class CallerReads {
 
   private <T> T run(Operation operation, String resource, String subject, Read<T> read) throws Exception {
     Call nested = call.forAccess(operation, resource);
-    String rule = nested.permissions().authorize(store.state()).policy();
+    String rule = authorize(nested, subject);
     Optional<Tenant> tenant = TenantPath.find(resource).filter(path -> !path.tenant().isEmpty())
         .flatMap(path -> store.tenants().number(path.tenant())).map(store.state().tenants()::get);
     if (tenant.isPresent()) {
@@ -126,6 +127,20 @@ public final class CallerReads {
       return value;
     } catch (Failure e) {
       record(nested, rule, subject, e.code());
+      throw e;
+    }
+  }
+
+  /** Returns the allowing rule. Auditors must see who tried while a tenant was suspended or sealed, as for a direct request. */
+  private String authorize(Call nested, String subject) throws Exception {
+    try {
+      return nested.permissions().authorize(store.state()).policy();
+    } catch (TenantClosedException e) {
+      // An erased tenant's paths must not return to the log.
+      if (e.state() != Tenant.State.ERASED) {
+        record(nested, nested.permissions().authorizeIgnoringTenantState().policy(), subject,
+            e.state() == Tenant.State.SEALED ? ErrorCode.TENANT_SEALED : ErrorCode.TENANT_SUSPENDED);
+      }
       throw e;
     }
   }

@@ -39,6 +39,7 @@ final class AdmissionControl {
   final class Ticket implements AutoCloseable {
     private final int reservedBodyBytes;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean hasResponse = new AtomicBoolean();
     private volatile long reservedResponseBytes;
 
     private Ticket(int reservedBodyBytes) {
@@ -50,7 +51,8 @@ final class AdmissionControl {
      * too large to be sent.
      */
     void admitResponse(long length) throws Failure {
-      if (length <= maxSmallBodyBytes) {
+      // A batch accounts for its own response, of which only the reads may be dropped.
+      if (hasResponse.getAndSet(true) || length <= maxSmallBodyBytes) {
         return;
       }
       if (responseBytes.getAndAdd(length) >= maxResponseBytes) {

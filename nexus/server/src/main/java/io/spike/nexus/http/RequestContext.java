@@ -60,7 +60,8 @@ final class RequestContext {
   }
 
   boolean maySkipResponse() {
-    return operation != null && operation.maySkipResponse();
+    // A small .env file can expand to a large response.
+    return operation != null && (operation.maySkipResponse() || operation == Operation.CAPABILITIES_READ);
   }
 
   void setSubject(String text) {

@@ -12,6 +12,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.secret.RevocationImpact;
 import io.spike.api.text.Printable;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -22,6 +23,7 @@ import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretState;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,6 +104,7 @@ public record RotationPlanner(LogReader reader, MetadataReader metadata, Unmanag
             "cannot read its rule: it is no secret, its tenant is unavailable, or you lack the permission",
             false);
       }
+      recordRead(path);
       Rotation rotation = secret.rotation(path);
       if (rotation == null) {
         List<String> phrases = new ArrayList<>(List.of("it has no rule of its own"));
@@ -113,6 +116,19 @@ public record RotationPlanner(LogReader reader, MetadataReader metadata, Unmanag
       }
       RotationDecision decision = RotationDecision.of(rotation, exposed.getOrDefault(path, List.of()));
       return decision.rotates() ? rotate(rotation, decision.detail()) : skip(path, decision.detail(), false);
+    }
+
+    /** A step reveals the rule and its copies, so the secret's tenant must see it as a read of the metadata. */
+    private void recordRead(String path) throws Failure {
+      Tenant tenant = view.tenantNumber(TenantPath.parse(path).tenant()).map(view.state().tenants()::get).orElse(null);
+      if (tenant != null) {
+        call.countAgainstRateLimit(tenant);
+      }
+      call.audit()
+          .addNested(new AuditDetails.NestedAccess(call.permissions().forAccess(Operation.SECRET_METADATA, path),
+              call.permissions().allowingRule(Operation.SECRET_METADATA, path, view.state()).orElse(""), path, null, 0,
+              "",
+              0));
     }
 
     private static RotationPlanStep skip(String path, String reason, boolean isUnmanaged) {
