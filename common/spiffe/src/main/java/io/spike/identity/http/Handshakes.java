@@ -57,7 +57,7 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
     }
 
     private void enqueue() {
-      queue.submit(tls.getBytesOut() > 0, this::step, () -> tls.getEndPoint().close());
+      queue.submit(tls.getBytesOut() > 0, this::step);
     }
 
     private void step() {

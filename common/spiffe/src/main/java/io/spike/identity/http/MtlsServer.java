@@ -34,8 +34,9 @@ public final class MtlsServer implements AutoCloseable {
 
   private static final int ACCEPTORS = 1;
   private static final int MAX_SELECTORS = 2;
-  private static final int HALF_OF_CPUS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-  /** Beyond the JDK's default of 50, the kernel drops connection attempts, and clients retry only after a second. */
+  private static final int CPUS = Runtime.getRuntime().availableProcessors();
+  private static final int HALF_OF_CPUS = Math.max(1, CPUS / 2);
+  /** Holds a burst of connections. Beyond it, the kernel drops attempts, and clients retry only after a second. */
   private static final int ACCEPT_BACKLOG = 4096;
   private static final int MAX_STREAMS = 1024;
   /**
@@ -144,9 +145,21 @@ public final class MtlsServer implements AutoCloseable {
     HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(configuration);
     http2.setMaxConcurrentStreams(MAX_STREAMS);
     http2.setRateControlFactory(new WindowRateControl.Factory(MAX_RESETS));
-    Handshakes handshakes = new Handshakes(new HandshakeQueue(settings.name, HALF_OF_CPUS, System::nanoTime));
+    HandshakeQueue queue = new HandshakeQueue(settings.name, CPUS, HALF_OF_CPUS);
+    Handshakes handshakes = new Handshakes(queue);
     ServerConnector connector = new ServerConnector(server, ACCEPTORS, Math.min(HALF_OF_CPUS, MAX_SELECTORS),
-        new CoalescedResponses(tls, handshakes.getProtocol()), handshakes, http2, http1);
+        new CoalescedResponses(tls, handshakes.getProtocol()), handshakes, http2, http1) {
+      @Override
+      public void accept(int acceptor) throws IOException {
+        try {
+          queue.awaitTurn();
+        } catch (InterruptedException stopping) {
+          // Jetty expects the interrupt to end the accept.
+          Thread.currentThread().interrupt();
+        }
+        super.accept(acceptor);
+      }
+    };
     connector.setAcceptQueueSize(ACCEPT_BACKLOG);
     connector.addEventListener(tls);
     connector.addBean(retiring);

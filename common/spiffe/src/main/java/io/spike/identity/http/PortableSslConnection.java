@@ -1,5 +1,6 @@
 package io.spike.identity.http;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -7,6 +8,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -23,6 +25,23 @@ class PortableSslConnection extends SslConnection {
   PortableSslConnection(SslConnectionFactory factory, Connector connector, EndPoint endPoint, SSLEngine engine) {
     super(connector.getByteBufferPool(), connector.getExecutor(), factory.getSslContextFactory(), endPoint, engine,
         factory.isDirectBuffersForEncryption(), factory.isDirectBuffersForDecryption());
+  }
+
+  /**
+   * Reads past a client's first message, to find out whether it has given up meanwhile. Computing its handshake would
+   * make the clients behind it give up too.
+   */
+  @Override
+  protected int networkFill(ByteBuffer input) throws IOException {
+    int filled = super.networkFill(input);
+    if (filled <= 0 || getBytesOut() > 0) {
+      return filled;
+    }
+    int more = super.networkFill(input);
+    if (more < 0) {
+      throw new EofException("the client left before its TLS handshake");
+    }
+    return filled + more;
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class HandshakeQueueTest {
 
-  private final AtomicLong now = new AtomicLong();
-  private final HandshakeQueue queue = new HandshakeQueue("test", 1, now::get);
+  private final HandshakeQueue queue = new HandshakeQueue("test", 1, 1);
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final Semaphore proceed = new Semaphore(0);
 
@@ -26,7 +24,7 @@ class HandshakeQueueTest {
     queue.submit(false, () -> {
       events.add("busy");
       proceed.acquireUninterruptibly();
-    }, () -> {});
+    });
     assertThat(events.take()).isEqualTo("busy");
   }
 
@@ -36,7 +34,7 @@ class HandshakeQueueTest {
   }
 
   private void submit(String name, boolean started) {
-    queue.submit(started, () -> events.add(name), () -> events.add("abandoned " + name));
+    queue.submit(started, () -> events.add(name));
   }
 
   @Test
@@ -49,11 +47,36 @@ class HandshakeQueueTest {
   }
 
   @Test
-  void handshakeThatWaitedTooLongIsAbandoned() throws InterruptedException {
-    submit("old", false);
-    now.addAndGet(HandshakeQueue.MAX_WAIT.toNanos() + 1);
-    submit("new", false);
+  void fullQueueDelaysListenerOnlyForEarlierSteps() throws InterruptedException {
+    for (int i = 0; i < HandshakeQueue.MAX_WAITING; i++) {
+      queue.awaitTurn();
+      submit("earlier", false);
+    }
+    // Like peers that send their handshakes byte by byte, these keep the queue full.
+    for (int i = 0; i < 2 * HandshakeQueue.MAX_WAITING; i++) {
+      repeatForever();
+    }
     proceed.release();
-    assertThat(List.of(events.take(), events.take())).containsExactly("abandoned old", "new");
+    queue.awaitTurn();
+    assertThat(events).hasSize(HandshakeQueue.MAX_WAITING);
+  }
+
+  private void repeatForever() {
+    queue.submit(false, this::repeatForever);
+  }
+
+  @Test
+  void idleProcessorsRunStepsBesideReservedThreads() throws Exception {
+    HandshakeQueue wide = new HandshakeQueue("wide", 2, 1);
+    wide.start();
+    for (int i = 0; i < 2; i++) {
+      wide.submit(false, () -> {
+        events.add(Thread.currentThread().isVirtual() ? "virtual" : "platform");
+        proceed.acquireUninterruptibly();
+      });
+    }
+    assertThat(List.of(events.take(), events.take())).containsExactlyInAnyOrder("virtual", "platform");
+    proceed.release(3);
+    wide.stop();
   }
 }
