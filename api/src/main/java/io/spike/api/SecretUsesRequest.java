@@ -21,15 +21,20 @@ import org.jspecify.annotations.Nullable;
  * @param allKeys whether to count ordinary settings, and keys that are marked as not secret
  * @param asCurrent with {@code path}, a version to treat as the current one, to check it before a rollback or undelete
  * @param progress whether pages should say how far the scan is
+ * @param within for the rotation debt, at most 100 secrets or folders to list; their values may have been exposed
+ *     anywhere. Earlier releases ignore it
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
     String after, List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent,
-    boolean progress) {
+    boolean progress, List<String> within) {
+
+  public static final int MAX_WITHIN = 100;
 
   public SecretUsesRequest {
     ignoreKeys = List.copyOf(ignoreKeys);
+    within = List.copyOf(within);
   }
 
   public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
@@ -40,7 +45,7 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   /** Without progress. */
   public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
       List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent) {
-    this(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, false);
+    this(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, false, List.of());
   }
 
   /** With the default options. */
@@ -57,16 +62,32 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
     return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login, copies, allKeys, asCurrent,
-        progress);
+        progress, within);
   }
 
   public SecretUsesRequest withCopies(boolean follow) {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, follow, allKeys, asCurrent,
-        progress);
+        progress, within);
   }
 
   public SecretUsesRequest withProgress() {
-    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true);
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true, within);
+  }
+
+  /** Returns this request for the debt of only these secrets or folders. */
+  public SecretUsesRequest withinPaths(List<String> paths) {
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent,
+        progress, paths);
+  }
+
+  /** Whether {@link #within} selects the secret at a path. */
+  public boolean includes(String secret) {
+    return within.isEmpty() || within.stream().anyMatch(folder -> isWithin(secret, folder));
+  }
+
+  /** Whether a path is the other one, or is in that folder. */
+  public static boolean isWithin(String path, String folder) {
+    return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");
   }
 
   /** {@link #copies}, or its default. */

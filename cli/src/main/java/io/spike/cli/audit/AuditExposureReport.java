@@ -59,8 +59,8 @@ public final class AuditExposureReport extends ClusterVerb {
       TimeRangeFlags timeRange,
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys, ReportNotes notes) {
 
-    List<SecretUse> fetchDebt() {
-      return fetch(audit, console, request(""), notes);
+    List<SecretUse> fetchDebt(DebtFilter filter) {
+      return fetch(audit, console, filter.narrow(request("")), notes);
     }
 
     List<SecretUse> fetchUsesOf(String actor, String login) {
@@ -108,7 +108,7 @@ public final class AuditExposureReport extends ClusterVerb {
             "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))))
         .with(Flag.toggle("exit with 10 if there is debt, or an incident is open", IncidentGet.CHECK)),
         0,
-        "no secrets need rotation", QueryContext::fetchDebt);
+        "no secrets need rotation", context -> context.fetchDebt(DebtFilter.NONE));
   }
 
   private static List<SecretUse> fetch(Audit audit, Console console, SecretUsesRequest request,
@@ -218,19 +218,22 @@ public final class AuditExposureReport extends ClusterVerb {
       if (rotation != null && !rotation.isDryRun()) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
         isDone = rotation.run(client,
-            DebtRotation.plan(client, filter.select(query.run(before), before::fetchUsesOf), List.of()));
+            DebtRotation.plan(client, filter.select(before.fetchDebt(filter), before::fetchUsesOf), List.of()));
       }
       QueryContext context = contexts.apply(client, new AuditGapCollector());
-      List<SecretUse> all = query.run(context);
+      List<SecretUse> all = context.fetchDebt(filter);
       List<SecretUse> debt = filter.select(all, context::fetchUsesOf);
-      if (!all.isEmpty())
+      boolean mayHideRows = !all.isEmpty() || !filter.paths().isEmpty();
+      if (mayHideRows)
         filter.reportUnknown(client, all, context.gaps);
-      String empty = !all.isEmpty()
+      String empty = mayHideRows
           ? "no secrets match the filters"
           : context.notes.hasOpenIncidents() ? "no current value is known to be exposed" : emptyMessage;
       int exitCode = rotation != null && rotation.isDryRun()
           ? rotation.printPlan(DebtRotation.plan(client, debt, List.of()), format, empty, context.gaps)
           : print(context.console, format, debt, empty, context.gaps);
+      if (!filter.paths().isEmpty())
+        context.console.notice("the filters hide any debt outside the given paths");
       if (debt.size() < all.size())
         context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));
       context.notes.print(context.console);

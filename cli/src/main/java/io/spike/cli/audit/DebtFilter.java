@@ -1,5 +1,7 @@
 package io.spike.cli.audit;
 
+import static io.spike.api.SecretUsesRequest.isWithin;
+
 import io.spike.api.AuditGap;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.ResolveSubjectResponse;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Selects rows of the rotation debt. An empty criterion matches all rows. */
 record DebtFilter(List<String> paths, String actor, String login) {
+
+  static final DebtFilter NONE = new DebtFilter(List.of(), "", "");
 
   private static final String PATH = "--path";
   private static final String ACTOR = "--actor";
@@ -45,6 +49,11 @@ record DebtFilter(List<String> paths, String actor, String login) {
   DebtFilter resolve(SpikeClient client) throws CommandException {
     ResolveSubjectResponse subject = new AuditSubject(actor).resolve(client, login);
     return new DebtFilter(paths, subject.actor(), subject.login());
+  }
+
+  /** Leaves the paths to the server. {@link #select} applies them too, because an earlier release does not. */
+  SecretUsesRequest narrow(SecretUsesRequest debt) {
+    return paths.size() > SecretUsesRequest.MAX_WITHIN ? debt : debt.withinPaths(paths);
   }
 
   /** @param usesOf finds the uses of an actor or a login, because a row names only a SPIFFE ID, which logins can share */
@@ -92,9 +101,5 @@ record DebtFilter(List<String> paths, String actor, String login) {
     return use.exported() && use.source() == null
         ? List.of(use.actor(), use.path().replaceFirst("^(tenants/[^/]+/).*", "$1"))
         : List.of(use.actor(), use.path(), Long.toString(use.version()));
-  }
-
-  private static boolean isWithin(String path, String folder) {
-    return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");
   }
 }

@@ -61,7 +61,8 @@ final class ExposureWarnings {
     try {
       Set<String> gaps = new TreeSet<>();
       List<String> warnings = new ArrayList<>();
-      client.audit().onGap(gap -> gaps.add(gap.reason())).rotationDebt().stream()
+      client.audit().onGap(gap -> gaps.add(gap.reason()))
+          .uses(new SecretUsesRequest("", "", null, null, "").withinPaths(commonFolder(paths))).stream()
           .filter(use -> paths.contains(use.path()))
           .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,
               Collectors.mapping(SecretUse::actor, Collectors.toSet())))
@@ -72,6 +73,16 @@ final class ExposureWarnings {
     } catch (SpikeException e) {
       return List.of("the values were not checked for exposure (" + e.getMessage() + ")");
     }
+  }
+
+  /** The deepest folder that has all the paths; empty if that is the root. */
+  private static List<String> commonFolder(Set<String> paths) {
+    String folder = paths.stream().findAny().orElse("");
+    for (String path : paths) {
+      while (!folder.isEmpty() && !SecretUsesRequest.isWithin(path, folder))
+        folder = folder.substring(0, Math.max(0, folder.lastIndexOf('/')));
+    }
+    return folder.isEmpty() ? List.of() : List.of(folder);
   }
 
   private static Optional<String> check(SpikeClient client, String path, String values, String advice) {

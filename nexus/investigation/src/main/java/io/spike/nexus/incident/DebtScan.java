@@ -1,19 +1,24 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.IncidentItem;
+import io.spike.api.SecretUsesRequest;
 import io.spike.nexus.access.Principal;
-import io.spike.nexus.incident.ClosedIncidentCache.Closed;
-import io.spike.nexus.incident.ClosedIncidentCache.Snapshot;
-import io.spike.nexus.incident.ClosedIncidentCache.TenantAccess;
+import io.spike.nexus.incident.DebtReviewCache.Open;
+import io.spike.nexus.incident.DebtReviewCache.Reviewed;
+import io.spike.nexus.incident.DebtReviewCache.Snapshot;
+import io.spike.nexus.incident.DebtReviewCache.TenantAccess;
 import io.spike.nexus.incident.LogChanges.Effect;
 import io.spike.nexus.inspect.exposure.ChangedValues;
 import io.spike.nexus.inspect.exposure.ExposedValues;
 import io.spike.nexus.inspect.exposure.ValueDependencies;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.log.ReadView;
+import io.spike.store.incident.Finding;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.index.IndexReader;
 import io.spike.store.log.LogPosition;
 import io.spike.store.tenant.TenantPath;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,11 +32,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reviews all incidents for one run of the rotation debt. A closed one is scanned again only if a change since the viewer's
- * last run could reopen it. Not thread-safe.
+ * Reviews all incidents for one run of the rotation debt. An incident is scanned again only if a change since the
+ * viewer's last run could affect it. Not thread-safe.
  */
 final class DebtScan {
   private static final Set<Kind> VALUE_KINDS = Set.of(Kind.SECRET, Kind.COPY, Kind.CREDENTIAL);
+  /** Limits how long an item stays listed after its version has expired, which leaves no entry. */
+  private static final Duration MAX_AGE_IF_OPEN = Duration.ofMinutes(10);
 
   private final ScanContext.Services services;
   private final Principal viewer;
@@ -56,33 +63,70 @@ final class DebtScan {
     this.values = services.exposure().values(viewer, view, indexReader, scope, (_, _) -> true);
   }
 
-  DebtReview run(ClosedIncidentCache cache, IncidentScan.Depth depth) {
-    ClosedIncidentCache.View key = ClosedIncidentCache.View.of(viewer, depth);
+  DebtReview run(DebtReviewCache cache, IncidentScan.Depth depth, SecretUsesRequest request) {
+    DebtReviewCache.View key = DebtReviewCache.View.of(viewer, depth);
     LogPosition position = view.state().position();
     Map<Integer, TenantAccess> tenants = (scope == null ? view.state().tenants().keySet() : Set.of(scope)).stream()
         .collect(Collectors.toUnmodifiableMap(tenant -> tenant, this::accessTo));
-    Map<IncidentId, Closed> closed = new HashMap<>(cache.get(key)
+    Map<IncidentId, Reviewed> reviewed = new HashMap<>(cache.get(key)
         .filter(last -> !last.incidents().isEmpty() && last.position().clusterEpoch() == position.clusterEpoch()
             && tenants.entrySet().containsAll(last.tenants().entrySet()))
         .map(this::unaffectedSince).orElse(Map.of()));
     List<DebtReview> reviews = new ArrayList<>();
     for (IncidentId id : records.list(scope)) {
-      Closed known = closed.get(id);
+      Reviewed known = reviewed.get(id);
       if (known != null) {
         reviews.add(known.review());
         continue;
       }
       StoredIncident incident = records.load(id);
-      IncidentScan.Result scan = scan(incident, incident.wasScanned() ? depth : IncidentScan.Depth.RECORDS, _ -> true);
-      reviews.add(DebtReview.of(Stream.of(scan), names, scope == null));
-      if (!scan.summary().isOpen()) {
-        closed.put(id, new Closed(incident.head(),
+      if (!request.within().isEmpty() && canScanInPart(incident)) {
+        reviews.add(reviewOf(scan(incident, depth, item -> affects(item, request), request::includes)));
+        continue;
+      }
+      boolean wasScanned = incident.wasScanned();
+      IncidentScan.Result scan = scan(incident, wasScanned ? depth : IncidentScan.Depth.RECORDS, _ -> true, _ -> true);
+      reviews.add(reviewOf(scan));
+      boolean isOpen = scan.summary().isOpen();
+      if (wasScanned || !isOpen) {
+        reviewed.put(id, new Reviewed(incident.head(),
             incident.items().stream().map(Item::kind).collect(Collectors.toUnmodifiableSet()), dependenciesOf(incident),
-            reviews.getLast()));
+            reviews.getLast(), isOpen ? new Open(services.clock().instant(), accessStatesOf(scan)) : null));
       }
     }
-    cache.put(key, new Snapshot(position, tenants, Map.copyOf(closed)));
+    cache.put(key, new Snapshot(position, tenants, Map.copyOf(reviewed)));
     return DebtReview.merge(reviews);
+  }
+
+  private DebtReview reviewOf(IncidentScan.Result scan) {
+    return DebtReview.of(Stream.of(scan), names, scope == null);
+  }
+
+  /** Any item can reopen a closed incident, and an accepted credential counts only with all its secrets. */
+  private static boolean canScanInPart(StoredIncident incident) {
+    return incident.wasScanned() && !incident.isClosed() && !incident.isDiscarded()
+        && incident.items(Kind.CREDENTIAL).stream().noneMatch(Item::isAccepted);
+  }
+
+  /** An item outside the requested paths can settle rows and gaps inside them, if it is accepted or has a removed value. */
+  private boolean affects(Item item, SecretUsesRequest request) {
+    if (item.kind() != Kind.SECRET && item.kind() != Kind.COPY) {
+      return isAboutAccess(item);
+    }
+    return item.isAccepted()
+        || !Stream.concat(item.finding.entries().stream(), item.finding.copies().stream().map(Finding.Copy::holder))
+            .allMatch(names::hasValue)
+        || request.includes(names.fullPath(item.secretEntry()));
+  }
+
+  private static boolean isAboutAccess(Item item) {
+    return !VALUE_KINDS.contains(item.kind()) && item.kind() != Kind.EXPORT;
+  }
+
+  private static Map<Long, IncidentItem.State> accessStatesOf(IncidentScan.Result scan) {
+    return scan.items().entrySet().stream()
+        .filter(each -> isAboutAccess(scan.incident().item(each.getKey()).orElseThrow()))
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> each.getValue().state()));
   }
 
   private TenantAccess accessTo(int tenant) {
@@ -96,7 +140,7 @@ final class DebtScan {
     return values.mayRead(anyPath) ? TenantAccess.CLOSED_BUT_READABLE : TenantAccess.CLOSED;
   }
 
-  private Map<IncidentId, Closed> unaffectedSince(Snapshot last) {
+  private Map<IncidentId, Reviewed> unaffectedSince(Snapshot last) {
     LogChanges changes = new LogChanges(services.store(), scope, last.position().sequence(), view.state().sequence());
     if (changes.has(Effect.ANYTHING) || (changes.has(Effect.POLICIES) && !viewer.isAdministrator())) {
       return Map.of();
@@ -105,11 +149,11 @@ final class DebtScan {
     Predicate<Long> isLive = changes.has(Effect.SECRET_IDS) && viewer.isAdministrator()
         ? isCopied.or(secretIdTest())
         : isCopied;
-    Map<IncidentId, Closed> unaffected = new HashMap<>();
-    last.incidents().forEach((id, closed) -> {
-      if (records.head(id) == closed.head() && Collections.disjoint(changes.secrets(), closed.dependencies().paths())
-          && closed.dependencies().versions().stream().noneMatch(isLive) && !hasRegainedAccess(id, closed, changes)) {
-        unaffected.put(id, closed);
+    Map<IncidentId, Reviewed> unaffected = new HashMap<>();
+    last.incidents().forEach((id, known) -> {
+      if (records.head(id) == known.head() && Collections.disjoint(changes.secrets(), known.dependencies().paths())
+          && !hasAccessChanged(id, known, changes) && known.dependencies().versions().stream().noneMatch(isLive)) {
+        unaffected.put(id, known);
       }
     });
     return unaffected;
@@ -129,18 +173,28 @@ final class DebtScan {
   }
 
   /** Compares no values. */
-  private boolean hasRegainedAccess(IncidentId id, Closed closed, LogChanges changes) {
+  private boolean hasAccessChanged(IncidentId id, Reviewed known, LogChanges changes) {
+    Open open = known.open();
+    if (open != null) {
+      // Tokens and grants also end without an entry.
+      return changes.has(Effect.ACCESS) || changes.has(Effect.SECRET_IDS)
+          || services.clock().instant().isAfter(open.scannedAt().plus(MAX_AGE_IF_OPEN))
+          || !accessStatesOf(scanAccess(id)).equals(open.accessStates());
+    }
     boolean isAffected = changes.has(Effect.ACCESS)
-        || (changes.has(Effect.POLICIES) && closed.kinds().contains(Kind.POLICY))
-        || (changes.has(Effect.SECRET_IDS) && closed.kinds().contains(Kind.SECRET_IDS));
-    return isAffected && scan(records.load(id), IncidentScan.Depth.STATE,
-        item -> !VALUE_KINDS.contains(item.kind()) && item.kind() != Kind.EXPORT).summary().isOpen();
+        || (changes.has(Effect.POLICIES) && known.kinds().contains(Kind.POLICY))
+        || (changes.has(Effect.SECRET_IDS) && known.kinds().contains(Kind.SECRET_IDS));
+    return isAffected && scanAccess(id).summary().isOpen();
   }
 
-  private IncidentScan.Result scan(StoredIncident incident, IncidentScan.Depth depth, Predicate<Item> selection) {
-    return IncidentScan.run(services, incident, new IncidentScan.Request(viewer, depth, List.of(), selection),
-        indexReader,
-        view);
+  private IncidentScan.Result scanAccess(IncidentId id) {
+    return scan(records.load(id), IncidentScan.Depth.STATE, DebtScan::isAboutAccess, _ -> true);
+  }
+
+  private IncidentScan.Result scan(StoredIncident incident, IncidentScan.Depth depth, Predicate<Item> selection,
+      Predicate<String> listsCopiesIn) {
+    return IncidentScan.run(services, incident,
+        new IncidentScan.Request(viewer, depth, List.of(), selection, listsCopiesIn), indexReader, view);
   }
 
   private ValueDependencies dependenciesOf(StoredIncident incident) {

@@ -45,10 +45,10 @@ public final class IncidentDebt {
   private final GapAcknowledgments acknowledgments;
   private final SharedFlush journalFlush;
   private final LogReader reader;
-  private final ClosedIncidentCache closed;
+  private final DebtReviewCache cache;
 
   IncidentDebt(ScanContext.Services services, IncidentScanner scanner, ScanJobs jobs,
-      GapAcknowledgments acknowledgments, SharedFlush journalFlush, LogReader reader, ClosedIncidentCache closed) {
+      GapAcknowledgments acknowledgments, SharedFlush journalFlush, LogReader reader, DebtReviewCache cache) {
     this.services = services;
     this.records = new IncidentRecords(services.store());
     this.names = new EntryNames(services.store());
@@ -57,7 +57,7 @@ public final class IncidentDebt {
     this.acknowledgments = acknowledgments;
     this.journalFlush = journalFlush;
     this.reader = reader;
-    this.closed = closed;
+    this.cache = cache;
   }
 
   /** Returns a page as {@link ExposureReports#find} does. */
@@ -126,7 +126,7 @@ public final class IncidentDebt {
     if (isDebt(request)) {
       return services.trail()
           .runAsNode(
-              (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(closed, depth));
+              (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(cache, depth, request));
     }
     ActorFilter actor = services.trail()
         .runAsNode(
@@ -180,7 +180,8 @@ public final class IncidentDebt {
             .ifPresent(entry -> notes.add(describe(gap, names.event(entry))));
       }
     }
-    return found.with(review.complete(uses, next.isEmpty()), next, gaps, review.openIncidents(), List.copyOf(notes));
+    return found.with(
+        review.complete(uses, next.isEmpty()).stream().filter(use -> request.includes(use.path())).toList(), next, gaps, review.openIncidents(), List.copyOf(notes));
   }
 
   private static String describe(AuditGap gap, IncidentEvent acknowledgment) {

@@ -64,8 +64,15 @@ final class IncidentScan {
   /**
    * @param unreachableNodes those that could not commit their pending audit records
    * @param selection the items to describe
+   * @param listsCopiesIn the full paths at which to look for new copies
    */
-  record Request(Principal viewer, Depth depth, List<String> unreachableNodes, Predicate<Item> selection) {}
+  record Request(Principal viewer, Depth depth, List<String> unreachableNodes, Predicate<Item> selection,
+      Predicate<String> listsCopiesIn) {
+
+    Request(Principal viewer, Depth depth, List<String> unreachableNodes, Predicate<Item> selection) {
+      this(viewer, depth, unreachableNodes, selection, _ -> true);
+    }
+  }
 
   private IncidentScan() {}
 
@@ -79,7 +86,7 @@ final class IncidentScan {
     AtomicReference<Predicate<DecryptedDescriptor>> authors = new AtomicReference<>(suspects.authors());
     SecretEvidence evidence = new SecretEvidence(services.store(), entry -> authors.get().test(entry));
     Supplier<ScanContext> contexts = () -> new ScanContext(services, incident, viewer, indexReader,
-        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence.suspectMarks()),
+        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence.suspectMarks(), request.listsCopiesIn),
         Clocks.nanos(services.clock()));
 
     ScanContext scan = contexts.get();

@@ -68,13 +68,13 @@ public final class IncidentServices implements AutoCloseable {
     replacements = new ReplacementPlans(services, rules, incidents, scanner, jobs);
     marks = new MarkPlans(store, incidents);
     acknowledgments = new GapAcknowledgments(store, node.writer(), incidents);
-    ClosedIncidentCache closed = new ClosedIncidentCache(store);
-    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader(), closed);
+    DebtReviewCache reviews = new DebtReviewCache(store);
+    debt = new IncidentDebt(services, scanner, jobs, acknowledgments, journalFlush, node.reader(), reviews);
     monitor = new IncidentMonitor(services, scanner, debt,
         authorizer.principal(node.roles().ids(Role.AUDITOR).getFirst()));
     expiry = PeriodicTask.every("incident-scans", EXPIRY_INTERVAL, () -> {
       jobs.expire();
-      closed.expire();
+      reviews.expire();
     }).start();
   }
 

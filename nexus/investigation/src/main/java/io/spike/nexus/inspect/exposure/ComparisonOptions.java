@@ -3,6 +3,7 @@ package io.spike.nexus.inspect.exposure;
 import io.spike.api.SecretUsesRequest;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Which versions and keys count in a comparison.
@@ -12,16 +13,17 @@ import java.util.function.BiPredicate;
  * @param countsSettings whether a match on an ordinary setting is like any other
  * @param isAboutOneSecret whether all searches start from one secret; they then cover all versions that other secrets
  *     keep, and not only those that they serve
+ * @param listsCopiesIn the full paths at which to look for copies
  */
 record ComparisonOptions(long asCurrent, List<String> ignoredKeys, BiPredicate<String, String> disregardsMark,
-    boolean countsSettings, boolean isAboutOneSecret) {
+    boolean countsSettings, boolean isAboutOneSecret, Predicate<String> listsCopiesIn) {
 
   static ComparisonOptions of(SecretUsesRequest request) {
     return new ComparisonOptions(request.asCurrent(), request.ignoreKeys(), (_, _) -> request.allKeys(),
-        request.allKeys(), !request.path().isEmpty());
+        request.allKeys(), !request.path().isEmpty(), request::includes);
   }
 
-  static ComparisonOptions ofScan(BiPredicate<String, String> disregardsMark) {
-    return new ComparisonOptions(0, List.of(), disregardsMark, false, false);
+  static ComparisonOptions ofScan(BiPredicate<String, String> disregardsMark, Predicate<String> listsCopiesIn) {
+    return new ComparisonOptions(0, List.of(), disregardsMark, false, false, listsCopiesIn);
   }
 }

@@ -82,7 +82,7 @@ final class CopyFinder {
 
   private Optional<VersionAt> eligibleVersion(Candidate candidate) {
     return eligibleVersions.computeIfAbsent(candidate.sequence(),
-        sequence -> Optional.of(secrets.writtenAt(sequence))
+        sequence -> Optional.of(secrets.writtenAt(sequence)).filter(each -> options.listsCopiesIn().test(each.path()))
             .filter(each -> options.isAboutOneSecret()
                 ? each.secret().version(each.number()).isPresent()
                 : each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())));

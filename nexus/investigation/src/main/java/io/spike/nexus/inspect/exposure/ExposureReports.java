@@ -20,6 +20,7 @@ import io.spike.store.tenant.TenantPath;
 import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,10 +108,16 @@ public final class ExposureReports {
    */
   public ExposedValues values(Principal viewer, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
       BiPredicate<String, String> disregardsMarks) {
+    return values(viewer, view, indexReader, tenant, disregardsMarks, _ -> true);
+  }
+
+  /** The same, but it looks for copies only at the full paths that {@code listsCopiesIn} accepts. */
+  public ExposedValues values(Principal viewer, ReadView view, IndexReader indexReader, @Nullable Integer tenant,
+      BiPredicate<String, String> disregardsMarks, Predicate<String> listsCopiesIn) {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
     return new ExposedValues(
-        new ValueComparison(sources, viewer, sources.rules().evaluator(view), ComparisonOptions.ofScan(disregardsMarks),
+        new ValueComparison(sources, viewer, sources.rules().evaluator(view), ComparisonOptions.ofScan(disregardsMarks, listsCopiesIn),
             new MoveFinder(store, indexReader, tenant),
             () -> sources.valueIndexes().await(tenant),
             path -> Stream.concat(indexReader.usesOf(path).stream(), exports.of(path, _ -> true).stream()).toList()));

@@ -11,6 +11,7 @@ import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,10 @@ final class RotationDebtReport {
 
   /** Secrets scanned per response. */
   private static final int MAX_SECRETS = 5_000;
+  /** Less than a client's timeout for one attempt. A client that has gone requests no further page. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
+  /** Each page has fixed costs. */
+  private static final int MIN_SECRETS = 500;
 
   private final ExposurePage page;
   private final KnownCallers callers;
@@ -38,8 +43,15 @@ final class RotationDebtReport {
     List<SecretUse> uses = new ArrayList<>();
     String last = page.request.after();
     List<String> paths = view.firstPaths(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0", MAX_SECRETS);
+    long started = System.nanoTime();
+    int scanned = 0;
     page.prefetchUses(paths);
     for (String path : paths) {
+      // Any other secret can be the source of a copy in a requested one.
+      boolean isRequested = page.request.includes(path);
+      if (!isRequested && !page.request.followsCopies()) {
+        continue;
+      }
       List<SecretUseSummary> revoked = new ArrayList<>();
       List<SecretUseSummary> allowed = new ArrayList<>();
       for (SecretUseSummary use : page.usesInRange(path)) {
@@ -57,12 +69,14 @@ final class RotationDebtReport {
           unconfirmed.add(caller);
         }
       }
-      uses.addAll(currentUses(path, revoked));
+      if (isRequested) {
+        uses.addAll(currentUses(path, revoked));
+      }
       if (page.request.followsCopies()) {
         page.copies.follow(path, revoked, this::lacksAccessToCopy);
         page.copies.followIfDeleted(path, allowed, this::lacksAccessToCopy);
       }
-      if (page.copies.isPageFull()) {
+      if (page.copies.isPageFull() || (++scanned >= MIN_SECRETS && System.nanoTime() - started > TIME_LIMIT.toNanos())) {
         return toResponse(uses, path);
       }
     }

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -79,6 +80,10 @@ final class ValueFingerprints {
   }
 
   private <T> Optional<T> decrypt(long entry, Function<byte[], T> action) {
+    // Every long scan passes here, and is interrupted once no client waits for it.
+    if (Thread.currentThread().isInterrupted()) {
+      throw new CancellationException("interrupted while comparing values");
+    }
     return SecretValueAccess.of(store).value(new Secret.Version(0, entry, 0, 0, 0))
         .map(json -> applyAndWipe(json, action));
   }

@@ -53,7 +53,16 @@ public final class AuditQueryValidator {
         request.asCurrent() < 0 || (request.asCurrent() > 0 && request.path().isEmpty())
             ? "asCurrent must be a version number, and requires a path"
             : null,
-        timeRangeError(request.since(), request.until()));
+        withinError(request), timeRangeError(request.since(), request.until()));
+  }
+
+  private static @Nullable String withinError(SecretUsesRequest request) {
+    if (request.within().size() > SecretUsesRequest.MAX_WITHIN || request.within().contains("")) {
+      return "within must have at most " + SecretUsesRequest.MAX_WITHIN + " paths, none of them empty";
+    }
+    return request.within().isEmpty() || (request.path() + request.actor() + request.login()).isEmpty()
+        ? null
+        : "within cannot be combined with path, actor or login";
   }
 
   private static @Nullable String rangeError(long from, long to) {

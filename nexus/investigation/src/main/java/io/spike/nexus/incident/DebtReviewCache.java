@@ -1,5 +1,6 @@
 package io.spike.nexus.incident;
 
+import io.spike.api.IncidentItem;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.inspect.exposure.ValueDependencies;
@@ -8,6 +9,7 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.log.LogPosition;
 import java.lang.ref.SoftReference;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which incidents a viewer's last rotation debt found closed. It holds paths and references, and no values or
+ * Remembers what a viewer's last rotation debt found in each incident. It holds paths and references, and no values or
  * fingerprints. Thread-safe.
  */
-final class ClosedIncidentCache {
+final class DebtReviewCache {
   private static final int MAX_VIEWS = 64;
 
   /**
@@ -44,16 +46,22 @@ final class ClosedIncidentCache {
     NO_KEYS, CLOSED, CLOSED_BUT_READABLE, OPEN
   }
 
-  /** @param head the incident's last entry */
-  record Closed(long head, Set<Kind> kinds, ValueDependencies dependencies, DebtReview review) {}
+  /**
+   * @param head the incident's last entry
+   * @param open null if it was closed
+   */
+  record Reviewed(long head, Set<Kind> kinds, ValueDependencies dependencies, DebtReview review, @Nullable Open open) {}
+
+  /** @param accessStates by ID, the states of the items that do not depend on values */
+  record Open(Instant scannedAt, Map<Long, IncidentItem.State> accessStates) {}
 
   /** @param position no later than what the scans read */
-  record Snapshot(LogPosition position, Map<Integer, TenantAccess> tenants, Map<IncidentId, Closed> incidents) {}
+  record Snapshot(LogPosition position, Map<Integer, TenantAccess> tenants, Map<IncidentId, Reviewed> incidents) {}
 
   private final EventStore store;
   private final SequencedMap<View, SoftReference<Snapshot>> snapshots = new LinkedHashMap<>();
 
-  ClosedIncidentCache(EventStore store) {
+  DebtReviewCache(EventStore store) {
     this.store = store;
   }
 
