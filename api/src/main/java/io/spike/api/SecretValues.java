@@ -101,7 +101,7 @@ public final class SecretValues implements AutoCloseable {
   }
 
   /** Order of the UTF-8 bytes, which is that of the code points: a surrogate comes after every other UTF-16 unit. */
-  private static int compareByBytes(String a, String b) {
+  public static int compareByBytes(String a, String b) {
     int common = Math.min(a.length(), b.length());
     for (int i = 0; i < common; i++) {
       char left = a.charAt(i);

@@ -98,7 +98,7 @@ public final class RawJson implements AutoCloseable {
     return conflicts.stream().findFirst();
   }
 
-  private void forEachMember(BiConsumer<String, RawJson> action) {
+  void forEachMember(BiConsumer<String, RawJson> action) {
     for (int at = start + 1; at < end - 1;) {
       int colon = endOf(at);
       int next = endOf(colon + 1);
@@ -148,11 +148,23 @@ public final class RawJson implements AutoCloseable {
     if (!isString()) {
       return new String(json, start, end - start, StandardCharsets.UTF_8);
     }
+    // A parser for each name would cost far more than the names of a large object.
+    if (!hasEscapes()) {
+      return new String(json, start + 1, end - start - 2, StandardCharsets.UTF_8);
+    }
     try (JsonInput in = JsonInput.of(bytes())) {
       return in.string("", "");
     } catch (BadMessageException e) {
       throw new IllegalStateException("cannot decode a JSON string that was already validated", e);
     }
+  }
+
+  private boolean hasEscapes() {
+    for (int i = start; i < end; i++) {
+      if (json[i] == '\\')
+        return true;
+    }
+    return false;
   }
 
   /** Whether both are the same value, whatever the order of names and the escapes in strings. Numbers compare as text. */

@@ -2,12 +2,15 @@ package io.spike.api.wire;
 
 import io.spike.api.ScalarConsumer;
 import io.spike.api.SecretValues;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +96,17 @@ public final class ValuesJson {
   /** The top-level keys of a stored form. */
   public static Set<String> names(byte[] json) {
     return members(json).keySet();
+  }
+
+  /** The same in the order of {@link SecretValues#names}, without decoding any value. */
+  public static List<String> sortedNames(byte[] json) {
+    List<String> names = new ArrayList<>();
+    RawJson values = RawJson.of(json);
+    if (values.isObject())
+      values.forEachMember((name, value) -> names.add(name));
+    names.sort(SecretValues::compareByBytes);
+    return IntStream.range(0, names.size()).filter(i -> i == 0 || !names.get(i).equals(names.get(i - 1)))
+        .mapToObj(names::get).toList();
   }
 
   /** The top-level keys that only one of two stored forms has, or whose values differ. */

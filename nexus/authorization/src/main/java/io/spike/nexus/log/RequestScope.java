@@ -1,8 +1,13 @@
 package io.spike.nexus.log;
 
 import io.spike.nexus.access.Permissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers who made a request, and that it has caught up with the quorum. One round after its arrival makes the whole request linearizable, so
@@ -14,12 +19,36 @@ public final class RequestScope {
 
   private boolean caughtUp;
   private Optional<Permissions> permissions = Optional.empty();
+  private @Nullable Semaphore heldTurn;
 
   private RequestScope() {}
 
   /** Handles one request on the calling thread. */
   public static <T> T run(Supplier<T> handling) {
-    return ScopedValue.where(CURRENT, new RequestScope()).call(handling::get);
+    RequestScope scope = new RequestScope();
+    try {
+      return ScopedValue.where(CURRENT, scope).call(handling::get);
+    } finally {
+      if (scope.heldTurn != null) {
+        scope.heldTurn.release();
+      }
+    }
+  }
+
+  /**
+   * Takes a permit until the request has its response. Does nothing outside a request, or if it already has one.
+   *
+   * @return false if the deadline passed first
+   */
+  public static boolean awaitTurn(Semaphore turns, Instant deadline) throws InterruptedException {
+    if (!CURRENT.isBound() || CURRENT.get().heldTurn != null) {
+      return true;
+    }
+    if (!turns.tryAcquire(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
+      return false;
+    }
+    CURRENT.get().heldTurn = turns;
+    return true;
   }
 
   /** Attributes the writes that follow, side effects included, to this authorized request. */

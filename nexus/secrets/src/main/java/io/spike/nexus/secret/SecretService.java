@@ -62,6 +62,7 @@ public final class SecretService {
   private final MetadataReader metadata;
   private final SecretNames names;
   private final IdempotencyCache idempotencyCache;
+  private final LargeSecretQueue largeSecrets;
   private final KeyNames keys;
   private final ManagedKeyWarnings managedKeyWarnings;
   private final int maxVersions;
@@ -82,6 +83,7 @@ public final class SecretService {
     this.metadata = metadata;
     this.names = new SecretNames(store, reader, metadata);
     this.idempotencyCache = new IdempotencyCache(clock);
+    this.largeSecrets = new LargeSecretQueue(store);
     this.keys = keys;
     this.managedKeyWarnings = new ManagedKeyWarnings(store, metadata, keys);
     this.maxVersions = maxVersions;
@@ -244,6 +246,7 @@ public final class SecretService {
       int detailedVersionCount)
       throws Exception {
     call.permissions().requireAuthorized(path);
+    admitParsing(call, path, detailedVersionCount);
     return reader.read(call, view -> {
       int tenant = view.tenantNumber(path.tenant()).orElseThrow(Tenants::notFound);
       SecretState secret = metadata.snapshotFor(call, view).secret(tenant, path.path());
@@ -311,6 +314,7 @@ public final class SecretService {
   public Result<VersionWithMetadata> patch(Call call, TenantPath path, VersionSelection selection, ValuesPatch patch,
       RequestDigest argumentsDigest, OptionalLong cas) throws Exception {
     int tenant = existingTenant(call, path).orElseThrow(Tenants::notFound);
+    admitParsing(call, path, 1);
     Request request = request(call, tenant, path, selection, new PatchWrite(patch, argumentsDigest.finish(), cas,
         secret -> ValueAccess.maySeeKeyNames(call, path.fullPath(), secret, store.state())));
     CommittedWrite committed = writeVersion(request, selection, cas);
@@ -528,6 +532,15 @@ public final class SecretService {
     return new Request(call, tenant, path, write, digest.finish(),
         secret -> new WriteContext(path.path(), selection, secret, maxVersions, keys,
             version -> SecretValue.read(store, version), () -> names.secretNotFound(call, path)));
+  }
+
+  /** For a request that will parse the values of a secret's newest versions. */
+  private void admitParsing(Call call, TenantPath path, int versionCount) throws Failure, InterruptedException {
+    Optional<Integer> tenant = store.tenants().number(path.tenant()).filter(store.keys()::isTenantLoaded);
+    if (versionCount > 0 && tenant.isPresent()) {
+      largeSecrets.admit(call, metadata.latest().secret(tenant.get(), path.path()).versions(NEWEST).reversed().stream()
+          .filter(version -> versionCount > 1 || version.isReadable()).limit(versionCount).toList());
+    }
   }
 
   private CommittedWrite execute(Request request) throws Exception {

@@ -136,8 +136,9 @@ public final class SecretEditRoutes {
       Result<SecretService.VersionWithMetadata> written,
       @Nullable Set<String> keys, List<String> removedKeys, boolean removalUnchecked) throws Exception {
     SecretState.Version version = written.value().version();
-    try (SecretValue replaced = secrets.valuesReplacedBy(call, path, version)) {
-      Set<String> before = Set.copyOf(SecretNameRoutes.keyNames(replaced));
+    boolean mayLoseKeys = keys != null || !removedKeys.isEmpty();
+    try (SecretValue replaced = mayLoseKeys ? secrets.valuesReplacedBy(call, path, version) : null) {
+      Set<String> before = new HashSet<>(SecretNameRoutes.keyNames(replaced));
       List<String> droppedKeys = keys == null ? List.of() : without(before, keys);
       List<String> missingKeys = replaced == null ? List.of() : without(removedKeys, before);
       List<String> similarPaths = version.number() == 1 ? secrets.names().findSimilarPaths(call, path) : List.of();

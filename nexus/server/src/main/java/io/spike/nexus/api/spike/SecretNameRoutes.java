@@ -11,10 +11,8 @@ import io.spike.api.ListNamesRequest;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
-import io.spike.api.SecretValues;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.text.GoDuration;
-import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
@@ -109,7 +107,7 @@ public final class SecretNameRoutes {
     }
   }
 
-  private static SecretDetails.Version version(SecretDescription.Version described) throws BadMessageException {
+  private static SecretDetails.Version version(SecretDescription.Version described) {
     SecretState.Version version = described.state();
     State state = version.isReadable() ? State.LIVE : version.isDestroyed() ? State.DESTROYED : State.DELETED;
     return new SecretDetails.Version(version.number(), state, described.restorable(),
@@ -122,12 +120,7 @@ public final class SecretNameRoutes {
     return nanos == 0 ? null : Clocks.instant(nanos);
   }
 
-  static List<String> keyNames(@Nullable SecretValue value) throws BadMessageException {
-    if (value == null) {
-      return List.of();
-    }
-    try (SecretValues values = ValuesJson.decode(value.json())) {
-      return values == null ? List.of() : List.copyOf(values.names());
-    }
+  static List<String> keyNames(@Nullable SecretValue value) {
+    return value == null ? List.of() : ValuesJson.sortedNames(value.json());
   }
 }
