@@ -7,10 +7,13 @@ import io.spike.store.projection.UnsealedState;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,7 @@ public final class CompromisedKeys {
 
   private final LogStore log;
   private final Supplier<UnsealedState> unsealed;
+  private final Set<Integer> awaited = Collections.synchronizedSet(new LinkedHashSet<>());
   private volatile @Nullable Cache cache;
 
   /**
@@ -84,6 +88,20 @@ public final class CompromisedKeys {
         : log.state().tenants().values().stream()
             .filter(tenant -> includesTenantKey(tenant) || includesCipherKey(tenant))
             .sorted(Comparator.comparingInt(Tenant::number)).toList();
+  }
+
+  /** Notes that a request to this node waits for a tenant's new keys. */
+  public void addAwaited(int tenant) {
+    awaited.add(tenant);
+  }
+
+  /** Returns and forgets the tenants that requests have waited for, the earliest first. */
+  public List<Integer> takeAwaited() {
+    synchronized (awaited) {
+      List<Integer> tenants = List.copyOf(awaited);
+      awaited.clear();
+      return tenants;
+    }
   }
 
   public boolean includesTenantKey(Tenant tenant) {

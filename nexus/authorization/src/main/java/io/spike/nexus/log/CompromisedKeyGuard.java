@@ -10,7 +10,7 @@ import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import java.util.List;
 
-/** Refuses to encrypt new secrets with a key that is known to be compromised. The leader replaces such a key within moments. */
+/** Refuses to encrypt new secrets with a key that is known to be compromised. A refusal moves that key's replacement forward. */
 public final class CompromisedKeyGuard {
 
   private CompromisedKeyGuard() {}
@@ -19,7 +19,7 @@ public final class CompromisedKeyGuard {
     Tenant tenant = view.tenants().get(number);
     if (tenant != null && store.compromisedKeys().includesTenantKey(tenant)
         && mutations.stream().anyMatch(CompromisedKeyGuard::mayStoreSecret)) {
-      throw notReplacedYet();
+      throw notReplacedYet(store, number);
     }
   }
 
@@ -33,11 +33,12 @@ public final class CompromisedKeyGuard {
   public static void checkEncryption(EventStore store, int number) throws Failure {
     Tenant tenant = store.state().tenants().get(number);
     if (tenant != null && store.compromisedKeys().includesCipherKey(tenant)) {
-      throw notReplacedYet();
+      throw notReplacedYet(store, number);
     }
   }
 
-  private static Failure notReplacedYet() {
+  private static Failure notReplacedYet(EventStore store, int number) {
+    store.compromisedKeys().addAwaited(number);
     return Failure.notReady(Reason.LAGGING, "the tenant's keys are being replaced after a compromise; retry");
   }
 }
