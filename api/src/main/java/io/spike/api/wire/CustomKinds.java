@@ -70,7 +70,7 @@ final class CustomKinds {
         throw new IllegalArgumentException("the data is not a JSON object in UTF-8");
       out.raw(json);
     } catch (BadMessageException e) {
-      throw new IllegalArgumentException("the data is not valid JSON", e);
+      throw new IllegalArgumentException("the data cannot be sent as JSON: " + e.getMessage(), e);
     }
   }
 

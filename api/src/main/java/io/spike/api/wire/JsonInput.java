@@ -20,6 +20,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 
@@ -304,6 +305,9 @@ final class JsonInput implements AutoCloseable {
 
   /** Reports only the location, because Jackson's message quotes the input. */
   private static BadMessageException syntaxError(JacksonException e) {
+    if (e instanceof StreamConstraintsException)
+      return new BadMessageException("the body exceeds a limit for JSON: " + MAX_NESTING + " levels of nesting, or "
+          + MAX_NUMBER + " digits in a number");
     var location = e.getLocation();
     return new BadMessageException(location == null
         ? "the body is not valid JSON"

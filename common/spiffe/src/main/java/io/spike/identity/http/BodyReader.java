@@ -11,12 +11,13 @@ import org.eclipse.jetty.io.Content;
  * class stops buffering and keeps reading.
  *
  * <p>Responding while a request is still being sent resets the HTTP/2 stream, and the client may see the reset first.
- * So a body that is only somewhat too large is read to its end.
+ * Over HTTP/1.1, a client that reads only after it has sent everything gets a broken connection. So a body that is too
+ * large is read to its end, unless it is huge.
  */
 final class BodyReader implements Runnable {
 
   /** How much beyond the limit is drained, so that the client can read the rejection. */
-  static final int MAX_DISCARDED_BYTES = 4 << 20;
+  static final int MAX_DISCARDED_BYTES = 256 << 20;
   private static final int INITIAL_CAPACITY = 512;
 
   private final Content.Source source;

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpHeaderValue;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
@@ -56,7 +58,9 @@ public final class MtlsRequest {
    */
   public static CompletableFuture<byte[]> body(Request request) {
     int limit = limitOf(request);
-    if (request.getLength() - limit > BodyReader.MAX_DISCARDED_BYTES) {
+    // A client that waits for permission to send can read the rejection at once.
+    boolean isWaiting = request.getHeaders().contains(HttpHeader.EXPECT, HttpHeaderValue.CONTINUE.asString());
+    if (request.getLength() - limit > (isWaiting ? 0 : BodyReader.MAX_DISCARDED_BYTES)) {
       return CompletableFuture.failedFuture(new BodyTooLargeException(limit));
     }
     return BodyReader.read(request, limit);

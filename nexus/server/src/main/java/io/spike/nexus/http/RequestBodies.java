@@ -11,7 +11,7 @@ final class RequestBodies {
   private static final Logger LOG = LoggerFactory.getLogger(RequestBodies.class);
 
   /** How much of a rejected body is drained, so that the client can read the rejection. */
-  private static final int MAX_DISCARDED = 6 << 20;
+  private static final int MAX_DISCARDED = 256 << 20;
 
   private RequestBodies() {}
 
