@@ -71,7 +71,8 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   }
 
   public SecretUsesRequest withProgress() {
-    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true, within);
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true,
+        within);
   }
 
   /** Returns this request for the debt of only these secrets or folders. */

@@ -14,14 +14,22 @@ import io.spike.identity.Identity;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ServerReports;
+import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompromiseRecoveryIT {
 
   private static final Duration CA_BACKDATING = Duration.ofSeconds(10);
+  private static final int TENANTS = 100;
   private static final String RESTORER = "spike/pilot/role/restore";
   private static final String OLD_SHARD = "old/spike.recovery.1.txt";
   private static final byte[] TEXT = "card number".getBytes(UTF_8);
@@ -138,6 +147,35 @@ class CompromiseRecoveryIT {
   @Tag("nightly")
   void recoverySurvivesRestartAtEachStep() throws Exception {
     recoverWithRestarts(3);
+  }
+
+  @Test
+  @Tag("nightly")
+  void writerAtFollowerMovesItsTenantForward() throws Exception {
+    try (RestartableSite site = new RestartableSite(directory, 3, 1, "");
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      prepare(site);
+      String write = "{'path':'tenants/t%d/db','values':{'k':'v'}}";
+      for (int i = 1; i <= TENANTS; i++) {
+        site.run("secret put tenants/t" + i + "/db k=v");
+      }
+      replaceAuthority(site);
+      await("all servers report", () -> site.shell(SUPERUSER).run(rotate + " --dry-run").exitCode() == 0);
+      Supplier<List<Tenant>> tenants = () -> site.node(site.leader()).state().logState().tenants().values().stream()
+          .sorted(Comparator.comparingInt(Tenant::number)).toList();
+      int follower = (site.leader() + 1) % 3;
+      Future<?> writer = threads.submit(() -> Awaitility.await().atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> site.send(follower, Routes.SECRETS, write.formatted(TENANTS), "")
+              .statusCode() == 200 && tenants.get().getLast().keyEpoch() > 1));
+
+      site.runAs(SUPERUSER, rotate + " --wait 1ms", 9);
+
+      writer.get();
+      await("all keys are replaced", () -> tenants.get().stream().allMatch(tenant -> tenant.keyEpoch() > 1));
+      assertThat(tenants.get().getLast().rotationSequence()).isLessThan(tenants.get().get(TENANTS).rotationSequence());
+      assertThat(site.run("secret get tenants/t" + TENANTS + "/db k")).isEqualTo("v");
+    }
   }
 
   private void recoverWithRestarts(int nodes) throws Exception {

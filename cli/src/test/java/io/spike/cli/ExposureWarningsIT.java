@@ -31,6 +31,16 @@ class ExposureWarningsIT {
   }
 
   @Test
+  void deletingFolderWithCopyOfExposedValueWarns(RealNexus nexus) {
+    nexus.run("secret put tenants/warned/original --generate k",
+        "secret copy tenants/warned/original tenants/warned/copies/a/db",
+        "secret put tenants/warned/copies/ab/db --generate k");
+    nexus.expose("copies", "tenants/warned/original");
+
+    assertThat(nexus.run("secret delete -r tenants/warned/copies --yes").err()).containsOnlyOnce(EXPOSED);
+  }
+
+  @Test
   void restoringExposedValuesWarns(RealNexus nexus) {
     String path = "tenants/warned/restored";
     nexus.run("secret put " + path + " --generate k");

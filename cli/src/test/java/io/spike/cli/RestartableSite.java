@@ -230,9 +230,13 @@ final class RestartableSite extends InProcessCluster<Integer, NexusNode> {
 
   /** Sends a request with a token or, if that is empty, as a superuser. An empty body makes it a GET. */
   HttpResponse<String> send(String path, String body, String token) {
+    return send(nodeAddresses.size() - 1, path, body, token);
+  }
+
+  HttpResponse<String> send(int node, String path, String body, String token) {
     try (HttpClient http = HttpClient.newBuilder()
         .sslContext(Tls.client(identityOf(token.isEmpty() ? SUPERUSER : "presenter"), ROLES::isNexus)).build()) {
-      return http.sendAsync(HttpRequest.newBuilder(nodeAddresses.getLast().resolve(path)).header("X-Vault-Token", token)
+      return http.sendAsync(HttpRequest.newBuilder(nodeAddresses.get(node).resolve(path)).header("X-Vault-Token", token)
           .method(body.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
           .build(),
           HttpResponse.BodyHandlers.ofString()).join();

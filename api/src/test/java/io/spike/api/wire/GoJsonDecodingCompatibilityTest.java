@@ -194,7 +194,7 @@ class GoJsonDecodingCompatibilityTest {
   @Test
   void deepNestingIsRejected() {
     String deep = "{\"x\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}";
-    assertThatThrownBy(() -> get(deep)).isInstanceOf(BadMessageException.class);
+    assertThatThrownBy(() -> get(deep)).isInstanceOf(BadMessageException.class).hasMessageContaining("100 levels");
   }
 
   @Test

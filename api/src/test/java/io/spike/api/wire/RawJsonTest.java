@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,15 @@ class RawJsonTest {
         .isEqualTo("{\"a b\":[1.0,1e3,\"\\\" ,\\u00e9\"]}");
     assertThatThrownBy(() -> json("{\"a\":1}{")).isInstanceOf(BadMessageException.class);
     assertThatThrownBy(() -> json("{\"a\":01}")).isInstanceOf(BadMessageException.class);
+  }
+
+  @Test
+  void sortedNamesMatchDecodedValues() throws Exception {
+    byte[] stored = "{\"\\ud83d\\ude00\":1,\"\uff21\":{\"x\":2},\"b\\\"\":\"\",\"\":3,\"\\u0061\":4,\"a\":5}"
+        .getBytes(UTF_8);
+    assertThat(ValuesJson.sortedNames(stored)).hasSize(5)
+        .containsExactlyElementsOf(Objects.requireNonNull(ValuesJson.decode(stored)).names());
+    assertThat(ValuesJson.sortedNames("null".getBytes(UTF_8))).isEmpty();
   }
 
   @Test

@@ -72,6 +72,9 @@ class RotationDebtModelIT {
       SecretUsesAnswer debt = tenant.pilot().uses("{}");
       assertThat(rows(debt)).as("seed %d, step %d", seed, step).isEqualTo(expected);
       assertThat(debt.gaps()).isEmpty();
+      String one = tenant.path(SECRETS.get(step % SECRETS.size()));
+      assertThat(rows(tenant.pilot().uses("{'within':['" + one + "']}"))).as("%s: seed %d, step %d", one, seed, step)
+          .isEqualTo(expected.stream().filter(row -> row.endsWith(" " + one)).collect(Collectors.toSet()));
       SecretUsesAnswer audited = tenant.auditor().uses("{}");
       // These values have no text around them, so that gap excuses no missing row.
       boolean isComplete = audited.gaps().stream().allMatch(gap -> gap.reason().equals(AuditGap.TEXT_NOT_SEARCHED));

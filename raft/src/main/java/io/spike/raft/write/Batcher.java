@@ -89,7 +89,9 @@ public final class Batcher {
       }
       if (queue.size() >= MAX_QUEUED || queuedBytes > MAX_QUEUED_BYTES) {
         return CompletableFuture
-            .failedFuture(new UnavailableException(Reason.OVERLOADED, queue.size() + " writes are already queued"));
+            .failedFuture(
+                new UnavailableException(Reason.OVERLOADED, queue.size() + " writes are already queued; the limit is "
+                    + MAX_QUEUED + " writes or " + (MAX_QUEUED_BYTES >> 20) + " MiB"));
       }
       queue.add(item);
       queuedBytes += proposal.length;

@@ -126,7 +126,8 @@ public final class IncidentDebt {
     if (isDebt(request)) {
       return services.trail()
           .runAsNode(
-              (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(cache, depth, request));
+              (indexReader, view) -> new DebtScan(services, viewer, scope, indexReader, view).run(cache, depth,
+                  request));
     }
     ActorFilter actor = services.trail()
         .runAsNode(
@@ -181,7 +182,8 @@ public final class IncidentDebt {
       }
     }
     return found.with(
-        review.complete(uses, next.isEmpty()).stream().filter(use -> request.includes(use.path())).toList(), next, gaps, review.openIncidents(), List.copyOf(notes));
+        review.complete(uses, next.isEmpty()).stream().filter(use -> request.includes(use.path())).toList(), next, gaps,
+        review.openIncidents(), List.copyOf(notes));
   }
 
   private static String describe(AuditGap gap, IncidentEvent acknowledgment) {

@@ -86,7 +86,8 @@ final class IncidentScan {
     AtomicReference<Predicate<DecryptedDescriptor>> authors = new AtomicReference<>(suspects.authors());
     SecretEvidence evidence = new SecretEvidence(services.store(), entry -> authors.get().test(entry));
     Supplier<ScanContext> contexts = () -> new ScanContext(services, incident, viewer, indexReader,
-        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence.suspectMarks(), request.listsCopiesIn),
+        services.exposure().values(viewer, view, indexReader, incident.id.scope(), evidence.suspectMarks(),
+            request.listsCopiesIn),
         Clocks.nanos(services.clock()));
 
     ScanContext scan = contexts.get();

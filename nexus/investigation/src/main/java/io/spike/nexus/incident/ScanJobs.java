@@ -97,7 +97,8 @@ final class ScanJobs implements AutoCloseable {
     if (job == null) {
       if (jobs.entrySet().stream().filter(each -> each.getKey().tenant.equals(key.tenant))
           .filter(each -> !each.getValue().result.isDone()).count() >= MAX_UNFINISHED_PER_TENANT) {
-        throw Failure.notReady(Reason.OVERLOADED, "too many incidents are being scanned; retry later");
+        throw Failure.notReady(Reason.OVERLOADED, "too many incidents are being scanned; the limit is "
+            + MAX_UNFINISHED_PER_TENANT + " for each tenant; retry later");
       }
       dropOldResults(key.tenant);
       job = new Job(threads.submit(() -> runInTurn(key.tenant, work)));

@@ -26,12 +26,14 @@ final class AdmissionControl {
   private final long maxSmallBodyBytes;
   /** The byte budget for large bodies. A body of unknown length counts as the maximum size. */
   private final Semaphore largeBodyBudget;
+  private final int maxLargeBodyBytes;
   private final long maxResponseBytes;
   private final AtomicLong responseBytes = new AtomicLong();
 
   AdmissionControl(MemoryBudget memory) {
     maxSmallBodyBytes = memory.heapShare((long) MAX_SMALL_BODY * MAX_REQUESTS) / MAX_REQUESTS;
-    largeBodyBudget = new Semaphore((int) memory.heapShare(MAX_LARGE_BODY_BYTES));
+    maxLargeBodyBytes = (int) memory.heapShare(MAX_LARGE_BODY_BYTES);
+    largeBodyBudget = new Semaphore(maxLargeBodyBytes);
     maxResponseBytes = 2 * memory.heapShare(MAX_LARGE_RESPONSE_BYTES / 2);
   }
 
@@ -57,7 +59,8 @@ final class AdmissionControl {
       }
       if (responseBytes.getAndAdd(length) >= maxResponseBytes) {
         responseBytes.addAndGet(-length);
-        throw overloaded("this node is sending too many large responses; retry, or use another node");
+        throw overloaded("this node is sending too many large responses; the limit is " + (maxResponseBytes >> 20)
+            + " MiB at once; retry, or use another node");
       }
       reservedResponseBytes = length;
     }
@@ -75,13 +78,15 @@ final class AdmissionControl {
   /** Admits a request or rejects it immediately; {@code length} is that of the body, negative if unknown. */
   Ticket admit(long length) throws Failure {
     if (!requestSlots.tryAcquire()) {
-      throw overloaded("this node has too many requests in progress; retry, or use another node");
+      throw overloaded(
+          "this node has too many requests in progress; the limit is " + MAX_REQUESTS + "; retry, or use another node");
     }
     long declaredBytes = length < 0 ? Limits.MAX_BODY_BYTES : Math.min(length, Limits.MAX_BODY_BYTES);
     int reservedBodyBytes = declaredBytes <= maxSmallBodyBytes ? 0 : (int) declaredBytes;
     if (!largeBodyBudget.tryAcquire(reservedBodyBytes)) {
       requestSlots.release();
-      throw overloaded("this node is receiving too many large requests; retry, or use another node");
+      throw overloaded("this node is receiving too many large requests; the limit is " + (maxLargeBodyBytes >> 20)
+          + " MiB at once; retry, or use another node");
     }
     return new Ticket(reservedBodyBytes);
   }

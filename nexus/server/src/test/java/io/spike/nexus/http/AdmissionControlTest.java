@@ -29,7 +29,7 @@ class AdmissionControlTest {
   @Test
   void smallRequestsAreAdmittedWhenLargeRequestLimitIsReached() throws Exception {
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(32);
-    assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large requests");
+    assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large requests; the limit is 64 MiB");
     admission.admit(64 * 1024).close();
 
     held.removeFirst().close();
@@ -49,7 +49,7 @@ class AdmissionControlTest {
     AdmissionControl.Ticket huge = admission.admit(0);
     huge.admitResponse(1L << 30);
     AdmissionControl.Ticket next = admission.admit(0);
-    assertThatThrownBy(() -> next.admitResponse(1 << 20)).hasMessageContaining("large responses");
+    assertThatThrownBy(() -> next.admitResponse(1 << 20)).hasMessageContaining("large responses; the limit is 256 MiB");
     next.admitResponse(1024);
 
     huge.close();

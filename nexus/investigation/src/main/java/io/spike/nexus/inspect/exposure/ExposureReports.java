@@ -117,7 +117,8 @@ public final class ExposureReports {
     EventStore store = sources.rules().store();
     ExportedSecretFinder exports = new ExportedSecretFinder(store, indexReader, 0, 0);
     return new ExposedValues(
-        new ValueComparison(sources, viewer, sources.rules().evaluator(view), ComparisonOptions.ofScan(disregardsMarks, listsCopiesIn),
+        new ValueComparison(sources, viewer, sources.rules().evaluator(view),
+            ComparisonOptions.ofScan(disregardsMarks, listsCopiesIn),
             new MoveFinder(store, indexReader, tenant),
             () -> sources.valueIndexes().await(tenant),
             path -> Stream.concat(indexReader.usesOf(path).stream(), exports.of(path, _ -> true).stream()).toList()));

@@ -76,7 +76,8 @@ final class RotationDebtReport {
         page.copies.follow(path, revoked, this::lacksAccessToCopy);
         page.copies.followIfDeleted(path, allowed, this::lacksAccessToCopy);
       }
-      if (page.copies.isPageFull() || (++scanned >= MIN_SECRETS && System.nanoTime() - started > TIME_LIMIT.toNanos())) {
+      if (page.copies.isPageFull()
+          || (++scanned >= MIN_SECRETS && System.nanoTime() - started > TIME_LIMIT.toNanos())) {
         return toResponse(uses, path);
       }
     }
