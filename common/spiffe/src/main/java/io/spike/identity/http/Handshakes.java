@@ -1,6 +1,7 @@
 package io.spike.identity.http;
 
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.io.AbstractConnection;
 import org.eclipse.jetty.io.EndPoint;
@@ -45,6 +46,7 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
     private final SslConnection tls;
     private final Callback onInput = Callback.from(InvocationType.NON_BLOCKING, this::enqueue,
         this::onFillInterestedFailed);
+    private volatile boolean isQueued;
 
     Handshake(Connector connector, SslConnection tls, List<String> protocols, String defaultProtocol) {
       super(connector, tls.getSslEndPoint(), tls.getSSLEngine(), protocols, defaultProtocol);
@@ -56,11 +58,19 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
       getEndPoint().fillInterested(onInput);
     }
 
+    /** A client that waits for its turn is not idle. */
+    @Override
+    public boolean onIdleExpired(TimeoutException timeout) {
+      return !isQueued;
+    }
+
     private void enqueue() {
+      isQueued = true;
       queue.submit(tls.getBytesOut() > 0, this::step);
     }
 
     private void step() {
+      isQueued = false;
       try {
         onFillable();
       } catch (RuntimeException e) {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +46,12 @@ class ConnectionBurstTest {
 
   @BeforeEach
   void start() throws IOException {
+    listen(TestNet.settings(nexus));
+  }
+
+  private void listen(MtlsServer.Settings settings) throws IOException {
     SSLContext context = Tls.server(nexus, _ -> true, null);
-    server = MtlsServer.start(TestNet.settings(nexus), null, (_, _, parameters) -> () -> {
+    server = MtlsServer.start(settings, null, (_, _, parameters) -> () -> {
       SSLEngine engine = context.createSSLEngine();
       engine.setUseClientMode(false);
       engine.setSSLParameters(parameters);
@@ -91,6 +96,28 @@ class ConnectionBurstTest {
     proceed.complete(true);
     assertNewClientIsServed();
     assertThat(computed.get()).as("those that were held up, and the new client").isLessThanOrEqualTo(CPUS + 1);
+  }
+
+  @Test
+  void idleTimeoutEndsSilentClientsButNotWaitingOnes() throws Exception {
+    server.close();
+    Duration minute = Duration.ofMinutes(1);
+    listen(new MtlsServer.Settings("test", TestNet.anyPort(), nexus, _ -> true, 1, minute, Duration.ofSeconds(2), 16,
+        16, Duration.ZERO, false));
+    proceed = new CompletableFuture<>();
+    byte[] hello = clientHello();
+    // The last of them finds every worker busy.
+    for (int i = 0; i <= CPUS; i++) {
+      sockets.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+      sockets.getLast().getOutputStream().write(hello);
+      int running = Math.min(i + 1, CPUS);
+      Awaitility.await().atMost(minute).until(() -> computed.get() == running);
+    }
+    try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+      silent.getInputStream().readAllBytes();
+    }
+    proceed.complete(true);
+    assertThat(sockets.getLast().getInputStream().read()).isEqualTo(HANDSHAKE_RECORD);
   }
 
   /** Returns how many connections the server accepted before it first left one waiting. */
