@@ -95,6 +95,20 @@ class FolderBatchesIT {
   }
 
   @Test
+  void exposureWarningsAreSummarized() {
+    fill(12, "-f3A9kQ27xLm0pZ");
+    nexus.admin.audit().recording(tenant, "strict");
+    run("access grant " + userId + " @/a/ --as reader");
+    assertThat(nexus.shell(tenant).run("export " + root + "/a").exitCode()).isZero();
+    shell.run("access revoke " + userId + " " + root + "/a/");
+
+    String warnings = run("secret delete -r @/a --dry-run").err();
+
+    assertThat(warnings.lines().filter(line -> line.contains("are exposed to"))).hasSize(9);
+    assertThat(warnings).contains("3 more secrets");
+  }
+
+  @Test
   void largeValuesAreCopied() {
     fill(21, "x".repeat(400_000));
 

@@ -17,6 +17,8 @@ final class ExposureWarnings {
 
   private static final String REVOKE_ADVICE = "; they work until you revoke them where they were issued, and rotation-debt lists only current values";
 
+  private static final int MAX_LISTED = 10;
+
   private ExposureWarnings() {}
 
   /** Call it after the rollback. */
@@ -67,6 +69,12 @@ final class ExposureWarnings {
           .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,
               Collectors.mapping(SecretUse::actor, Collectors.toSet())))
           .forEach((path, actors) -> warnings.add(exposed("the values of " + path, actors.size()) + advice));
+      if (warnings.size() > MAX_LISTED) {
+        int others = warnings.size() - MAX_LISTED + 1;
+        warnings.subList(MAX_LISTED - 1, warnings.size()).clear();
+        warnings.add("warning: so are the values of " + others + " more secrets; 'spike audit rotation-debt' lists "
+            + "them while they are not deleted");
+      }
       if (!gaps.isEmpty())
         warnings.add(incomplete(gaps, "'spike audit rotation-debt'"));
       return warnings;
