@@ -11,6 +11,7 @@ import io.spike.api.WriteSecretRequest;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.SecretEndpoints;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,8 @@ final class OpenCaches {
   void onCall(Endpoint<?, ?> endpoint, Object request, @Nullable SpikeException failure) {
     if (caches.isEmpty())
       return;
-    if (endpoint.equals(AuthEndpoints.LOGOUT))
+    // A batch that is sent by hand may change any secret.
+    if (endpoint.equals(AuthEndpoints.LOGOUT) || endpoint.equals(SecretEndpoints.BATCH))
       clear();
     boolean mayHaveWritten = !endpoint.isReadOnly() && (failure == null || failure.outcomeUnknown());
     String path = mayHaveWritten || (failure != null && !failure.isOutage()) ? secretPath(request) : null;

@@ -96,7 +96,8 @@ class SecretCacheTest {
   @Test
   void everySecretWriteNamesItsPath() throws IllegalAccessException, BadMessageException {
     for (Field field : SecretEndpoints.class.getFields()) {
-      if (field.get(null) instanceof Endpoint<?, ?> endpoint && !endpoint.isReadOnly()) {
+      if (field.get(null) instanceof Endpoint<?, ?> endpoint && !endpoint.isReadOnly()
+          && !endpoint.equals(SecretEndpoints.BATCH)) {
         Object request = endpoint.requestCodec()
             .decode("{\"path\":\"a\",\"version\":1,\"data\":{}}".getBytes(StandardCharsets.UTF_8));
         assertThat(OpenCaches.secretPath(request)).as(field.getName()).isEqualTo("a");

@@ -2,6 +2,7 @@ package io.spike.identity.http;
 
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.io.AbstractConnection;
 import org.eclipse.jetty.io.EndPoint;
@@ -22,6 +23,9 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
 
   /** In order of preference. */
   static final List<String> PROTOCOLS = List.of("h2", "http/1.1");
+
+  /** A peer that sends its records in fragments must not stay ahead of new connections. */
+  private static final int MAX_PREFERRED_STEPS = 8;
 
   private final HandshakeQueue queue;
 
@@ -46,6 +50,7 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
     private final SslConnection tls;
     private final Callback onInput = Callback.from(InvocationType.NON_BLOCKING, this::enqueue,
         this::onFillInterestedFailed);
+    private final AtomicInteger steps = new AtomicInteger();
     private volatile boolean isQueued;
 
     Handshake(Connector connector, SslConnection tls, List<String> protocols, String defaultProtocol) {
@@ -66,7 +71,7 @@ final class Handshakes extends NegotiatingServerConnectionFactory {
 
     private void enqueue() {
       isQueued = true;
-      queue.submit(tls.getBytesOut() > 0, this::step);
+      queue.submit(tls.getBytesOut() > 0 && steps.incrementAndGet() <= MAX_PREFERRED_STEPS, this::step);
     }
 
     private void step() {

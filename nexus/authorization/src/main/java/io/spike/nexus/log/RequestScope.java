@@ -3,11 +3,11 @@ package io.spike.nexus.log;
 import io.spike.nexus.access.Permissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers who made a request, and that it has caught up with the quorum. One round after its arrival makes the whole request linearizable, so
@@ -19,7 +19,7 @@ public final class RequestScope {
 
   private boolean caughtUp;
   private Optional<Permissions> permissions = Optional.empty();
-  private @Nullable Semaphore heldTurn;
+  private List<Semaphore> heldTurns = List.of();
 
   private RequestScope() {}
 
@@ -29,25 +29,25 @@ public final class RequestScope {
     try {
       return ScopedValue.where(CURRENT, scope).call(handling::get);
     } finally {
-      if (scope.heldTurn != null) {
-        scope.heldTurn.release();
-      }
+      scope.heldTurns.forEach(Semaphore::release);
     }
   }
 
   /**
-   * Takes a permit until the request has its response. Does nothing outside a request, or if it already has one.
+   * Takes a permit of each semaphore, in order, until the request has its response. Does nothing outside a request, or if it already has some.
    *
    * @return false if the deadline passed first
    */
-  public static boolean awaitTurn(Semaphore turns, Instant deadline) throws InterruptedException {
-    if (!CURRENT.isBound() || CURRENT.get().heldTurn != null) {
+  public static boolean awaitTurn(List<Semaphore> turns, Instant deadline) throws InterruptedException {
+    if (!CURRENT.isBound() || !CURRENT.get().heldTurns.isEmpty()) {
       return true;
     }
-    if (!turns.tryAcquire(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
-      return false;
+    for (int i = 0; i < turns.size(); i++) {
+      if (!turns.get(i).tryAcquire(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+      CURRENT.get().heldTurns = turns.subList(0, i + 1);
     }
-    CURRENT.get().heldTurn = turns;
     return true;
   }
 

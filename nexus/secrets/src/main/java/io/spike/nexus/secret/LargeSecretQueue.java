@@ -7,6 +7,8 @@ import io.spike.nexus.log.RequestScope;
 import io.spike.store.EventStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -22,14 +24,16 @@ final class LargeSecretQueue {
 
   private final EventStore store;
   private final Semaphore turns = new Semaphore(MAX_RUNNING, true);
+  /** Taken first, so that one tenant's backlog does not stand before the others. */
+  private final Map<Integer, Semaphore> turnsByTenant = new ConcurrentHashMap<>();
 
   LargeSecretQueue(EventStore store) {
     this.store = store;
   }
 
   /** Waits if these versions are large together. Call it before reading the state that the request depends on. */
-  void admit(Call call, List<SecretState.Version> versions) throws Failure, InterruptedException {
-    if (areLarge(versions) && !RequestScope.awaitTurn(turns, call.deadline().minus(TIME_TO_RUN))) {
+  void admit(Call call, int tenant, List<SecretState.Version> versions) throws Failure, InterruptedException {
+    if (areLarge(versions) && !RequestScope.awaitTurn(List.of(turnsByTenant.computeIfAbsent(tenant, _ -> new Semaphore(MAX_RUNNING, true)), turns), call.deadline().minus(TIME_TO_RUN))) {
       throw Failure.notReady(Reason.OVERLOADED,
           "too many requests are waiting to patch or describe secrets of more than "
               + MAX_SMALL_KIB + " KiB, of which this node runs " + MAX_RUNNING + " at a time; retry");
