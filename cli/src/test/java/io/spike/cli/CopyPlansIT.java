@@ -2,6 +2,7 @@ package io.spike.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.api.CompareRequest;
 import io.spike.api.CompareResponse;
@@ -179,8 +180,9 @@ class CopyPlansIT {
     } finally {
       admin("tenant resume " + tenant, ExitCode.OK);
     }
-    assertThat(run(nexus.shell("spike/pilot/scope/" + root), "audit query -f json --path @/a/x", ExitCode.OK))
-        .contains("tenant_suspended");
+    Shell pilot = nexus.shell("spike/pilot/scope/" + root);
+    // Access records reach the log after the response.
+    await().until(() -> run(pilot, "audit query -f json --path @/a/x", ExitCode.OK).contains("tenant_suspended"));
   }
 
   @Test
