@@ -107,8 +107,9 @@ export function ReplaceDialog(props: { id: string; item: Item; rotated: boolean;
       {plan && !rotated && (
         <>
           <p>
-            Create a new credential at its provider, and enter it here. Where it is part of a URL, you can paste the
-            whole URL. Revoke the old one once applications have the new one.
+            Create a new credential at its provider, and enter only the password, token or key here. Where it is part of
+            a URL, you can paste the whole URL. If an earlier attempt was interrupted, enter the same value again.
+            Revoke the old one once applications have the new one.
           </p>
           <TextArea label="New value" name="value" rows={2} required />
         </>

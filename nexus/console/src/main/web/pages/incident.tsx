@@ -84,6 +84,7 @@ export function IncidentChecklist({ id, wasOpen }: { id: string; wasOpen: boolea
       {isClosing && (
         <ActionDialog title={`Close incident ${id}?`} submit="Close" run={close} onClose={() => setClosing(false)}>
           <p>It is scanned once more first. Serving an exposed value again, or unblocking the login, reopens it.</p>
+          <Notes notes={scan?.notes ?? []} />
           <Input label="Conclusion (optional)" name="reason" />
         </ActionDialog>
       )}

@@ -362,6 +362,24 @@ class IncidentReplaceIT {
   }
 
   @Test
+  void valueWithItsSurroundingsIsRejected() {
+    Base64.Encoder base64 = Base64.getEncoder();
+    run("secret put T/web .env=DB_PASS=OLD\n", "secret put T/ado dsn=Server=db;Password=OLD;Encrypt=true",
+        "secret put T/docker auth=" + base64.encodeToString(expand("ci:OLD").getBytes(UTF_8)));
+    leak("T/web");
+
+    for (String given : List.of("DB_PASS=" + fresh, "Server=db;Password=" + fresh + ";Encrypt=true",
+        base64.encodeToString(("ci:" + fresh).getBytes(UTF_8)))) {
+      assertThat(replace(ExitCode.USAGE, given, "T/web#.env:DB_PASS")).contains("give only the password");
+    }
+    for (String given : List.of(expand("OLD") + "1", fresh + "\u200b", '"' + fresh + '"')) {
+      replace(ExitCode.USAGE, given, "T/web#.env:DB_PASS");
+    }
+
+    assertThat(get("T/web .env")).isEqualTo(expand("DB_PASS=OLD\n"));
+  }
+
+  @Test
   void wholeUrlIsAccepted() {
     run("secret put T/cache REDIS_URL=redis://:OLD@cache/0", "secret put T/web .env=URL=redis://:OLD@cache/1\n",
         "secret put T/plain password=OLD");

@@ -14,7 +14,6 @@ import io.spike.store.index.IndexReader;
 import io.spike.store.projection.DecryptedDescriptor;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;

@@ -1,6 +1,7 @@
 package io.spike.nexus.incident;
 
 import io.spike.nexus.rewrite.Location;
+import java.util.regex.Pattern;
 
 /** Checks the value that a person gives in place of a credential. */
 final class NewValue {
@@ -19,6 +20,10 @@ final class NewValue {
     }
   }
 
+  /** A shorter value can occur in a new one by chance. */
+  private static final int MIN_DISTINCTIVE_LENGTH = 8;
+  private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
+
   private NewValue() {}
 
   static String normalize(String text) throws RejectedException {
@@ -29,6 +34,9 @@ final class NewValue {
     if (!value.equals(value.strip()) || value.chars().anyMatch(c -> c != '\n' && Character.isISOControl(c))) {
       throw rejected("starts or ends with white space, or has a control character; remove that");
     }
+    if (value.codePoints().anyMatch(c -> Character.getType(c) == Character.FORMAT)) {
+      throw rejected("has an invisible character, such as a zero-width space; type it, or copy it from its provider");
+    }
     return value;
   }
 
@@ -36,6 +44,12 @@ final class NewValue {
   static void requireReplacementFor(String old, String value) throws RejectedException {
     if (value.equals(old)) {
       throw rejected("is the old one; create a new one at its provider");
+    }
+    if (old.length() >= MIN_DISTINCTIVE_LENGTH && value.contains(old)) {
+      throw rejected("contains the old one; create a new one at its provider");
+    }
+    if (QUOTED.matcher(value).matches() && !QUOTED.matcher(old).matches()) {
+      throw rejected("is in quotes, which would become part of it; remove them");
     }
     if (old.startsWith("-----BEGIN ") && !Location.isPemBlock(value)) {
       throw rejected("must be one PEM block, like the old one");

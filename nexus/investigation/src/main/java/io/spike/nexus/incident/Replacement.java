@@ -133,6 +133,11 @@ final class Replacement {
     if (edits.stream().anyMatch(each -> each.repeatsPrefix(credential))) {
       throw NewValue.rejected("repeats a prefix that stays, such as 'USER:' or 'Bearer'; give only the part after it");
     }
+    if (edits.stream().flatMap(each -> each.location().stream())
+        .anyMatch(at -> at.isGivenWithSurroundings(credential) && !at.isGivenWithSurroundings(oldValue))) {
+      throw NewValue
+          .rejected("is a whole line, connection string or encoded login; give only the password or token in it");
+    }
     String name = knownAs.apply(credential);
     if (!name.isEmpty()) {
       throw NewValue.rejected("is in this incident too, as " + name + "; create a new one at its provider");

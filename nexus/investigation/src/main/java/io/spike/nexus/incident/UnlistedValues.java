@@ -46,8 +46,9 @@ record UnlistedValues(ScanContext scan) {
   /** A weak password under an unknown name looks like a setting. */
   Optional<String> noteAbout(List<Item> secrets) {
     List<String> names = secrets.stream().flatMap(item -> item.finding.entries().stream())
-        .flatMap(entry -> fieldsOf(entry).stream()).flatMap(UnlistedValues::doubtful).map(ValueField::name).distinct()
-        .sorted().toList();
+        .flatMap(entry -> fieldsOf(entry).stream().flatMap(UnlistedValues::doubtful)
+            .map(field -> scan.names().fullPath(entry) + "#" + field.name()))
+        .distinct().sorted().toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of("these values look like settings and have no row; check that none is a weak password: "

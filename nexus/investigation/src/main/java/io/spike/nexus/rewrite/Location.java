@@ -93,6 +93,17 @@ public final class Location {
         .filter(prefix -> !prefix.isEmpty() && value.startsWith(prefix)).isPresent();
   }
 
+  /** Whether a new value is a whole assignment to this value's name, or a whole encoded login. */
+  public boolean isGivenWithSurroundings(String value) {
+    Step last = steps.getLast();
+    if (last.syntax() == Syntax.LOGIN && steps.get(steps.size() - 2).syntax() == Syntax.BASE64)
+      return steps.get(steps.size() - 2).parse(value).stream()
+          .anyMatch(decoded -> decoded.value.matches("[!-9;-~]++:[ -~]++"));
+    String name = last.path().getLast().strip();
+    return name.length() > 1
+        && Pattern.compile("(?i)(?:^|[; ])" + Pattern.quote(name) + " *+=[^=]").matcher(value).find();
+  }
+
   private Optional<String> textAt(int depth, String json) {
     Optional<String> text = Optional.of(json);
     for (Step step : steps.subList(0, depth)) {

@@ -33,7 +33,9 @@ final class LargeSecretQueue {
 
   /** Waits if these versions are large together. Call it before reading the state that the request depends on. */
   void admit(Call call, int tenant, List<SecretState.Version> versions) throws Failure, InterruptedException {
-    if (areLarge(versions) && !RequestScope.awaitTurn(List.of(turnsByTenant.computeIfAbsent(tenant, _ -> new Semaphore(MAX_RUNNING, true)), turns), call.deadline().minus(TIME_TO_RUN))) {
+    if (areLarge(versions) && !RequestScope.awaitTurn(
+        List.of(turnsByTenant.computeIfAbsent(tenant, _ -> new Semaphore(MAX_RUNNING, true)), turns),
+        call.deadline().minus(TIME_TO_RUN))) {
       throw Failure.notReady(Reason.OVERLOADED,
           "too many requests are waiting to patch or describe secrets of more than "
               + MAX_SMALL_KIB + " KiB, of which this node runs " + MAX_RUNNING + " at a time; retry");

@@ -538,8 +538,9 @@ public final class SecretService {
   private void admitParsing(Call call, TenantPath path, int versionCount) throws Failure, InterruptedException {
     Optional<Integer> tenant = store.tenants().number(path.tenant()).filter(store.keys()::isTenantLoaded);
     if (versionCount > 0 && tenant.isPresent()) {
-      largeSecrets.admit(call, tenant.get(), metadata.latest().secret(tenant.get(), path.path()).versions(NEWEST).reversed().stream()
-          .filter(version -> versionCount > 1 || version.isReadable()).limit(versionCount).toList());
+      largeSecrets.admit(call, tenant.get(),
+          metadata.latest().secret(tenant.get(), path.path()).versions(NEWEST).reversed().stream()
+              .filter(version -> versionCount > 1 || version.isReadable()).limit(versionCount).toList());
     }
   }
 
