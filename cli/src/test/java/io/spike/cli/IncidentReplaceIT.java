@@ -540,10 +540,11 @@ class IncidentReplaceIT {
 
   @Test
   void unusableValueChangesNothing() {
-    run("secret put T/db token=OLD api_key=2OLD2");
+    String other = new StringBuilder(old).reverse().toString();
+    run("secret put T/db token=OLD api_key=" + other);
     leak("T/db");
 
-    Map.of("", "is empty", old, "is the old one", "2" + old + "2", "as api_key", fresh + " ", "white space", "a\nb",
+    Map.of("", "is empty", old, "is the old one", other, "as api_key", fresh + " ", "white space", "a\nb",
         "several lines",
         "https://" + fresh, "is a URL")
         .forEach((value, error) -> assertThat(replace(ExitCode.USAGE, value, "token")).contains(error));
