@@ -305,14 +305,14 @@ test("one dialog compares folders and promotes chosen keys", async () => {
   await put(`${FOLDER}prod/jobs`, '{"DEBUG":"concurrent"}');
   await page.getByLabel("Add DEBUG").check();
   await button(page, "Copy 1 key").click();
-  await page.getByText("since the comparison").waitFor();
+  await page.getByText("is at version 2, but version 1 was expected").waitFor();
   assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
 
   await awaitRow(page, "jobs DEBUG differs differs source 1, destination 2");
   await put(`${FOLDER}staging/jobs`, '{"DEBUG":"swapped"}');
   await page.getByLabel("Replace DEBUG").check();
   await button(page, "Copy 1 key").click();
-  await page.getByText(`${FOLDER}staging/jobs has changed since the comparison`).waitFor();
+  await page.getByText(`${FOLDER}staging/jobs has just changed`).waitFor();
   assert.equal(await stored("prod/jobs"), '{"DEBUG":"concurrent"}');
   await button(page, "Close").click();
 });
@@ -377,7 +377,7 @@ test("a failed rotation is shown, and the rule keeps the secret from moving", as
   await button(page, "Move").click();
   await page.getByLabel("New path").fill(`${FOLDER}elsewhere`);
   await button(page, "Move secret").click();
-  await page.getByText("rotation rule applies to this path").waitFor();
+  await page.getByText("has a rotation rule, which applies to its path").waitFor();
   await button(page, "Cancel").click();
 });
 
@@ -498,7 +498,7 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await link(panel(page, "Left to rotate"), `${FOLDER}shared`).waitFor();
   assert.equal(await page.getByRole("table").count(), 1);
   await button(page, "Rotate exposed secrets").click();
-  await awaitRow(page, /shared skip .* needs a rule with a target/);
+  await awaitRow(page, /shared skip .*has no rotation rule/);
   assert.equal(await button(page.getByRole("dialog"), "Rotate").count(), 0);
   await button(page, "Close").click();
   await page.setViewportSize({ width: 375, height: 700 });

@@ -1,7 +1,6 @@
 package io.spike.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.dev.HeldPorts;
 import io.spike.testkit.Prerequisites;
@@ -12,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,13 +66,15 @@ class ConsoleIT {
           "CONSOLE_TEST_SCREENSHOTS", console.resolve("target/screenshots").toString()));
       try (ExternalServer _ = ExternalServer.start(home, port, "node", "provider.cjs", Integer.toString(port),
           variables.get("VAULT_ADDR") + "/ui/")) {
+        SoftAssertions softly = new SoftAssertions();
         for (String name : tests) {
           Process node = test.command("node", "--test-reporter=spec", "src/test/web/" + name + ".test.mjs").start();
           String output = new String(node.getInputStream().readAllBytes(), UTF_8);
           System.out.println(output);
-          assertThat(node.waitFor()).as(output).isZero();
-          assertThat(output).contains("fail 0").doesNotContain("pass 0");
+          softly.assertThat(node.waitFor()).as(output).isZero();
+          softly.assertThat(output).contains("fail 0").doesNotContain("pass 0");
         }
+        softly.assertAll();
       }
     }
   }
