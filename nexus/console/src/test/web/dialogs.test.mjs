@@ -382,9 +382,10 @@ test("a pilot is not offered an unblock that needs a superuser", async () => {
 });
 
 test("a denied listing is explained with a grant that allows it", async () => {
-  const { folder } = await createFixture();
+  const { name } = await createFixture();
+  // The token's tenant is its default namespace.
   const headers = { "X-Vault-Token": await logIn("outsider"), "X-Spike-Request-Id": "denied-listing" };
-  const list = () => fetch(`${variable("VAULT_ADDR")}/v1/secret/metadata/${folder}?list=true`, { headers });
+  const list = () => fetch(`${variable("VAULT_ADDR")}/v1/secret/metadata/${name}/?list=true`, { headers });
   assert.equal((await list()).status, 403);
   const { page } = await tabOf("superuser");
   await load(page, "access?request=denied-listing.");
