@@ -209,7 +209,7 @@ export const CASES = [
       if (await choice.count()) await choice.check();
     },
     submit: "Copy 1 key",
-    conflict: /has changed since the comparison/,
+    conflict: /was expected; compare again/,
   },
   {
     name: "undo",
