@@ -210,7 +210,7 @@ class IncidentCredentialsIT {
     putEnv(t, "shared/job", "URL=postgres://app:" + IncidentTenant.newValue() + "@db/shop");
     t.read(t.logIn("default", "ann"), "shared/job");
 
-    assertThat(tasks(t, offboardReader(t, "shared/web"))).containsExactly("exposed shared/web shared/web#.env:SMTP",
+    assertThat(tasks(t, offboardReader(t, "shared/web"))).containsExactly("exposed SMTP shared/web#.env:SMTP",
         "exposed URL shared/job#.env:URL");
   }
 

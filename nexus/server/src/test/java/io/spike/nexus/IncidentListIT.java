@@ -124,6 +124,44 @@ class IncidentListIT {
   }
 
   @Test
+  void weakPasswordBesideStrongOneStaysListed() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "list-beside");
+    String office = "{'api_key':'%s','door_code':'%s','mascot':'sunflower'}";
+    t.pilot.put(t.path("shared/office"), office.formatted(IncidentTenant.newValue(), "482913"));
+    assertThat(t.read(t.logIn("default", "ann"), "shared/office")).isEqualTo(200);
+    String id = t.block("ann");
+    assertThat(unresolved(t.responder.get(id), "credentials")).extracting(IncidentItem::name)
+        .containsExactly("api_key");
+
+    String newKey = IncidentTenant.newValue();
+    t.pilot.put(t.path("shared/office"), office.formatted(newKey, "482913"));
+    t.responder.confirm(id, State.REPLACED);
+    List<IncidentItem> folded = unresolved(t.responder.get(id), "settings");
+    assertThat(folded).flatExtracting(row -> labels(t, row)).containsExactly("office#door_code", "office#mascot");
+    assertThat(t.responder.close(id)).isEqualTo(409);
+
+    assertThat(mark(t, id, folded.subList(1, 2), "")).isEqualTo(200);
+    t.pilot.put(t.path("shared/office"), office.formatted(newKey, "771204"));
+    assertThat(t.responder.unresolved(id)).containsExactly("replaced credential door_code");
+    t.responder.confirm(id, State.REPLACED);
+    assertThat(t.responder.close(id)).isEqualTo(200);
+  }
+
+  @Test
+  void settingBesideCredentialIsNotFoldedIfPasswordEqualsIt() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "list-equal");
+    t.pilot.put(t.path("shared/office"), "{'api_key':'" + IncidentTenant.newValue() + "','mascot':'sunflower'}");
+    t.put("shared/router", "sunflower");
+    assertThat(t.read(t.logIn("default", "ann"), "shared/office")).isEqualTo(200);
+
+    IncidentResponse scan = t.responder.get(t.block("ann"));
+
+    assertThat(unresolved(scan, "settings")).isEmpty();
+    assertThat(unresolved(scan, "credentials")).extracting(row -> labels(t, row))
+        .containsExactlyInAnyOrder(List.of("office#api_key"), List.of("office#mascot", "router#password"));
+  }
+
+  @Test
   void markingPasswordNeedsRecordedReason() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "list-reason");
     String id = t.leak("shared/db", IncidentTenant.newValue());

@@ -2,6 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.api.CredentialPlace;
 import io.spike.nexus.inspect.value.ValueField;
+import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.incident.Finding;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,6 +29,8 @@ final class Credential {
   boolean hasAcceptedPlace;
   /** Whether a secret that had it could not be compared. */
   boolean hasUncheckedPlace;
+  /** Whether some field is {@link VersionFields#isSettingBesideCredential}, which no comparison of versions finds. */
+  boolean isBesideCredential;
 
   Credential(Item item) {
     this.item = item;

@@ -61,6 +61,11 @@ final class CredentialIndex {
     return withValueOf(field).filter(each -> each.item.finding.entries().contains(source)).findFirst();
   }
 
+  /** The stored credential that has exactly this field. */
+  Optional<Credential> at(long entry, ValueField field) {
+    return Optional.ofNullable(byReference.get(new Finding.Reference(entry, field.position())));
+  }
+
   /**
    * Records that the subject knows a field of the version {@code holder} from the version {@code source}.
    *
@@ -68,7 +73,7 @@ final class CredentialIndex {
    */
   Credential add(long source, long holder, ValueField field, Finding uses) {
     Finding.Reference reference = new Finding.Reference(holder, field.position());
-    Credential known = Optional.ofNullable(byReference.get(reference)).or(() -> withValueOf(field)
+    Credential known = at(holder, field).or(() -> withValueOf(field)
         .filter(each -> each.fields.keySet().stream().anyMatch(its -> isVisible(its.entry()))).findFirst())
         .orElse(null);
     Finding found = known == null
@@ -107,6 +112,8 @@ final class CredentialIndex {
     if (field != null) {
       byReference.putIfAbsent(reference, credential);
       credential.fields.put(reference, field);
+      credential.isBesideCredential |= field.isLikeSetting()
+          && fieldsOf(reference.entry()).filter(fields -> fields.isSettingBesideCredential(field)).isPresent();
       credential.hashes.addAll(field.hashes());
       field.hashes().forEach(hash -> byHash.computeIfAbsent(hash, _ -> new LinkedHashSet<>()).add(credential));
     }

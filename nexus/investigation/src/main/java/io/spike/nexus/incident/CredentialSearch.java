@@ -6,6 +6,7 @@ import io.spike.nexus.inspect.value.ValueField;
 import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.incident.Finding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Splits the versions that the subject knows into credentials, and finds the places that serve each. Not thread-safe. */
@@ -88,6 +90,12 @@ final class CredentialSearch {
     if (served == null) {
       return worst(Stream.of(recorded(source, holder), isExplained ? Coverage.RECORDED : Coverage.PARTIAL));
     }
+    if (source == holder) {
+      // A closed incident or a person's decision on the whole secret is not revisited for a setting.
+      followSettings(item, source, known, served, mayAdd && !scan.incident().isClosed() && item.decision().isEmpty());
+      isExplained |= !known.all().isEmpty() && !known.hasUnlistedValues()
+          && known.all().stream().allMatch(field -> field.isMarked() || index.at(source, field).isPresent());
+    }
     for (ExposedValues.Shared version : served) {
       VersionFields held = index.fieldsOf(version.entry()).orElse(null);
       if (held == null) {
@@ -106,6 +114,26 @@ final class CredentialSearch {
       }
     }
     return isExplained ? Coverage.COMPARED : Coverage.PARTIAL;
+  }
+
+  /** Follows the doubtful values beside a credential within their own secret. Elsewhere, they would match by chance. */
+  private void followSettings(Item item, long source, VersionFields known, List<ExposedValues.Shared> served,
+      boolean mayAdd) {
+    known.all().stream().filter(known::isSettingBesideCredential).forEach(field -> {
+      boolean isServed = served.stream().anyMatch(version -> !keysWithSetting(version, field.hashes()).isEmpty());
+      (mayAdd && isServed ? Optional.of(index.add(source, source, field, item.finding)) : index.at(source, field))
+          .ifPresent(credential -> addSettingPlaces(credential, served));
+    });
+  }
+
+  private void addSettingPlaces(Credential credential, List<ExposedValues.Shared> served) {
+    served.forEach(version -> addPlaces(credential, version, keysWithSetting(version, credential.hashes)));
+  }
+
+  private Set<String> keysWithSetting(ExposedValues.Shared version, Set<Long> hashes) {
+    return index.fieldsOf(version.entry()).stream().flatMap(fields -> fields.all().stream())
+        .filter(field -> field.isLikeSetting() && !field.isMarked() && !Collections.disjoint(hashes, field.hashes()))
+        .map(ValueField::key).collect(Collectors.toSet());
   }
 
   private Coverage recorded(long source, long holder) {
@@ -154,6 +182,9 @@ final class CredentialSearch {
     if (known == null || served == null) {
       credential.hasUncheckedPlace |= credential.secrets.containsKey(names.secretOf(holder));
       return;
+    }
+    if (credential.isBesideCredential && credential.secrets.containsKey(names.secretOf(holder))) {
+      addSettingPlaces(credential, served);
     }
     for (ExposedValues.Shared version : served) {
       version.matches().forEach((match, keys) -> {

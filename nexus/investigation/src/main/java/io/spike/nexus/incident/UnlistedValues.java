@@ -43,10 +43,11 @@ record UnlistedValues(ScanContext scan) {
         && new SecretRemedies(scan).managedKeys(row.name()).isEmpty();
   }
 
-  /** A weak password under an unknown name looks like a setting. */
+  /** Doubtful values that no mark could cover alone, such as the words of a line, have no row. */
   Optional<String> noteAbout(List<Item> secrets) {
     List<String> names = secrets.stream().flatMap(item -> item.finding.entries().stream())
         .flatMap(entry -> fieldsOf(entry).stream().flatMap(UnlistedValues::doubtful)
+            .filter(field -> !field.isLikeSetting())
             .map(field -> scan.names().fullPath(entry) + "#" + field.name()))
         .distinct().sorted().toList();
     return names.isEmpty()

@@ -183,6 +183,11 @@ public final class VersionFields {
     return !field.isMarked() && (countsDoubtful || !field.isDoubtful());
   }
 
+  /** Whether it counts as a setting only because the version has a credential. It could be a weak password. */
+  public boolean isSettingBesideCredential(ValueField field) {
+    return !field.isMarked() && !countsDoubtful && field.isLikeSetting();
+  }
+
   /** Whether it has a line without a name, or a URL with a credential under a marked key. */
   public boolean hasUnlistedValues() {
     return hasUnlistedValues;
