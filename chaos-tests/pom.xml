@@ -66,7 +66,7 @@
     </dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><scope>compile</scope></dependency>
   </dependencies>
 
   <build>

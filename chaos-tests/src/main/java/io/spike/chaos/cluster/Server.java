@@ -168,7 +168,7 @@ public final class Server {
     Shell.run("sh", "-c", "kill -" + signal + " " + pid());
   }
 
-  long pid() {
+  public long pid() {
     return requireNonNull(instance).pid();
   }
 

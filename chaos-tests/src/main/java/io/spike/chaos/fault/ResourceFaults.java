@@ -1,8 +1,8 @@
 package io.spike.chaos.fault;
 
-import io.spike.chaos.cluster.CpuLimit;
 import io.spike.chaos.cluster.Parallel;
 import io.spike.chaos.cluster.Server;
+import io.spike.testkit.CpuLimit;
 import java.io.IOException;
 
 /** Faults that leave a process running, but without CPU time or without a reader for its log. */
@@ -15,7 +15,7 @@ final class ResourceFaults {
   static void starve(FaultInjection injection, Server node) throws IOException, InterruptedException {
     int percent = injection.random().nextInt(2, 11);
     injection.addDetail(percent + "% of a processor");
-    try (CpuLimit limit = new CpuLimit(node, percent)) {
+    try (CpuLimit limit = new CpuLimit(node.pid(), percent)) {
       injection.holdFaultForHealthCheck();
       FaultInjection.requireEffect(limit.hasThrottled(), node + " was not throttled");
     }
@@ -24,7 +24,7 @@ final class ResourceFaults {
   static void throttleAll(FaultInjection injection) throws IOException, InterruptedException {
     long firstTerm = highestTerm(injection);
     Parallel.forEach(injection.cluster().nodes(), node -> {
-      try (CpuLimit limit = new CpuLimit(node, THROTTLED_PERCENT)) {
+      try (CpuLimit limit = new CpuLimit(node.pid(), THROTTLED_PERCENT)) {
         injection.holdFault();
         FaultInjection.requireEffect(limit.hasThrottled(), node + " was not throttled");
       }

@@ -75,6 +75,9 @@ public sealed interface Event {
   /** A call of the Java client with all its retries; {@code error} is empty for success. */
   record ClientCall(long call, long end, String error) implements Event {}
 
+  /** A write to a new secret, sent in a batch, with the number of versions that the secret had at the end. */
+  record BatchedWrite(String key, Outcome outcome, long versions) implements Event {}
+
   record Elected(long time, String node) implements Event {}
 
   /** A server exited without a signal from the harness. */

@@ -3,6 +3,7 @@ package io.spike.chaos.run;
 import static java.util.stream.Collectors.joining;
 
 import io.spike.chaos.check.AuditChecker;
+import io.spike.chaos.check.BatchChecker;
 import io.spike.chaos.check.CanaryChecker;
 import io.spike.chaos.check.Checker;
 import io.spike.chaos.check.ConvergenceChecker;
@@ -131,6 +132,8 @@ final class Run {
       load.start(random);
       if (scenario == Scenario.SICK_NODE) {
         load.startJavaClient(random);
+      } else if (scenario.writesBatches()) {
+        load.startBatches(random);
       }
       boolean snapshots = scenario.hasSnapshots(seed);
       if (snapshots) {
@@ -186,6 +189,9 @@ final class Run {
       checkers.put("ciphertexts", _ -> restored.checkCiphertexts());
       checkers.put("coverage", _ -> restored.checkCoverage());
     } else if (errors.isEmpty()) {
+      if (scenario.writesBatches()) {
+        checkers.put("batches", new BatchChecker());
+      }
       checkers.put("linearizability", new LinearizabilityChecker());
       checkers.put("porcupine", new PorcupineChecker(artifacts.porcupine(), directory));
       checkers.put("durability", new DurabilityChecker());

@@ -105,6 +105,11 @@ enum Scenario {
     return this == BLACKOUT || this == LOST_DISKS;
   }
 
+  /** These faults lose responses and acknowledged state, which makes a client repeat its batch. */
+  boolean writesBatches() {
+    return this == CRASH || this == ISOLATION || this == POWER;
+  }
+
   boolean needsFakeClocks() {
     return faults.contains(LEADER_CLOCK_AHEAD) || faults.contains(KILL_DURING_EXPIRY);
   }

@@ -37,6 +37,7 @@ public final class Load implements AutoCloseable {
   private final ClientThreads clients = new ClientThreads();
   private final ClientThreads watchThreads = new ClientThreads();
   private @Nullable SpikeClient javaClient;
+  private @Nullable BatchWorkload batches;
 
   public Load(Cluster cluster, Operator operator, Recorder recorder, String canary, int rate) {
     this.cluster = cluster;
@@ -96,6 +97,13 @@ public final class Load implements AutoCloseable {
     clients.start(new JavaClientWorkload(javaClient, recorder), random);
   }
 
+  /** Not together with {@link #startJavaClient}. */
+  public void startBatches(Random random) {
+    javaClient = cluster.identities().openJavaClient(cluster.nodes());
+    batches = new BatchWorkload(javaClient);
+    clients.start(batches, random);
+  }
+
   /** Waits for the requests in flight. */
   public void stop() throws IOException, InterruptedException {
     clients.stop();
@@ -107,6 +115,9 @@ public final class Load implements AutoCloseable {
       if (!key.endsWith("/")) {
         destroyWorkload.sendToEveryNode(Action.READ, key, Api.NATIVE);
       }
+    }
+    if (batches != null) {
+      batches.recordVersions(recorder);
     }
     FinalState state = new FinalState(cluster, operator, recorder, requests.secretCalls());
     state.recordVersions();
