@@ -1,11 +1,14 @@
 package io.spike.bench;
 
+import io.spike.testkit.CpuLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,29 +37,88 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
   private static final int MAX_IDLE_CHECKS = 20;
   private static final double IDLE_CPU_SHARE = 0.2;
 
+  /** What to do with the warm clusters. */
+  @FunctionalInterface
+  interface Measurements {
+    List<Series> take() throws BenchException, InterruptedException;
+  }
+
   /**
-   * Starts all clusters, writes every key, and measures them in alternating rounds.
+   * Starts all clusters, writes every key, and takes the measurements.
    *
    * @param warmUp for a cluster that {@linkplain KvCluster#needsWarmUp needs it}; the others get one cycle
    */
-  List<Series> measureWarm(int rounds, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
-    return startAndMeasure(0, rounds, warmUp, measured);
+  List<Series> whenWarm(Duration warmUp, Measurements measurements) throws BenchException, InterruptedException {
+    return startAndMeasure(0, warmUp, measurements);
+  }
+
+  /** Measures the running clusters in alternating rounds. */
+  List<Series> measure(int rounds, Duration measured) throws BenchException, InterruptedException {
+    List<SystemUnderTest> subjects = new ArrayList<>(clusters.stream().map(this::subject).toList());
+    clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
+        .forEach(cluster -> subjects.add(besideConnectingClients(cluster)));
+    List<Series> all = new ArrayList<>(
+        AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, progress));
+    all.addAll(measureBursts(rounds));
+    return all;
+  }
+
+  /** The same, with a limit on the CPU time of each server process, as on separate machines. */
+  List<Series> measureWithCpuLimit(int percent, int rounds, Duration measured)
+      throws BenchException, InterruptedException {
+    try (CpuLimits limits = new CpuLimits()) {
+      for (ProcessHandle process : clusters.stream().flatMap(KvCluster::processes).toList()) {
+        limits.all.add(new CpuLimit(process.pid(), percent));
+      }
+      return measure(rounds, measured);
+    } catch (IOException e) {
+      throw new BenchException("cannot limit CPU time (" + e + "); run this as root on Linux", e);
+    }
+  }
+
+  private record CpuLimits(List<CpuLimit> all) implements AutoCloseable {
+    CpuLimits() {
+      this(new ArrayList<>());
+    }
+
+    @Override
+    public void close() throws IOException {
+      for (CpuLimit limit : all) {
+        limit.close();
+      }
+    }
+  }
+
+  /** All clients of a burst start at once, and each is served once. */
+  private List<Series> measureBursts(int rounds) throws InterruptedException {
+    int clients = KvWorkload.BURST.clients(concurrency);
+    List<KvCluster> measured = clusters.stream()
+        .filter(cluster -> selected.contains(KvWorkload.BURST) && cluster.supports(KvWorkload.BURST)).toList();
+    Map<String, List<Round>> results = new LinkedHashMap<>();
+    for (int round = 1; round <= rounds; round++) {
+      for (KvCluster cluster : round % 2 == 1 ? measured : measured.reversed()) {
+        progress.accept(cluster.name() + ": burst " + round + " of " + rounds);
+        prepare(cluster);
+        AtomicInteger started = new AtomicInteger();
+        results.computeIfAbsent(KvWorkload.BURST.reportKey(cluster.name(), cluster.nodes()), _ -> new ArrayList<>())
+            .add(LoadGenerator.runUntil(() -> started.getAndIncrement() >= clients, clients,
+                KvWorkload.BURST.operationOn(cluster, keys)));
+      }
+    }
+    return results.entrySet().stream().map(each -> new Series(each.getKey(), each.getKey(), each.getValue())).toList();
   }
 
   /** Recursive, so that each started cluster is stopped whatever happens. */
-  private List<Series> startAndMeasure(int started, int rounds, Duration warmUp, Duration measured)
+  private List<Series> startAndMeasure(int started, Duration warmUp, Measurements measurements)
       throws BenchException, InterruptedException {
     if (started == clusters.size()) {
-      List<SystemUnderTest> subjects = new ArrayList<>(clusters.stream().map(this::subject).toList());
-      clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
-          .forEach(cluster -> subjects.add(besideConnectingClients(cluster)));
-      return AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, progress);
+      return measurements.take();
     }
     KvCluster cluster = clusters.get(started);
     try (SystemUnderTest.Handle _ = start(cluster)) {
       seed(cluster);
       warmUp(cluster, cluster.needsWarmUp() ? warmUp : min(warmUp, WARM_UP_CYCLE));
-      return startAndMeasure(started + 1, rounds, warmUp, measured);
+      return startAndMeasure(started + 1, warmUp, measurements);
     }
   }
 
@@ -76,7 +138,8 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
     List<KvWorkload> workloads = selected.stream().filter(cluster::supports).toList();
     for (Duration left = time; left.isPositive(); left = left.minus(WARM_UP_CYCLE)) {
       for (KvWorkload workload : workloads) {
-        requireNoErrors(cluster, LoadGenerator.runClosedLoop(workload.clients(concurrency), Duration.ZERO,
+        requireNoErrors(cluster, LoadGenerator.runClosedLoop(
+            workload == KvWorkload.BURST ? concurrency : workload.clients(concurrency), Duration.ZERO,
             min(left, WARM_UP_CYCLE).dividedBy(workloads.size()), workload.operationOn(cluster, keys)));
       }
     }
@@ -84,7 +147,8 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
 
   private SystemUnderTest subject(KvCluster cluster) {
     return new SystemUnderTest(cluster.name(),
-        selected.stream().filter(cluster::supports).map(workload -> load(cluster, workload)).toList(),
+        selected.stream().filter(workload -> workload != KvWorkload.BURST && cluster.supports(workload))
+            .map(workload -> load(cluster, workload)).toList(),
         cluster::processes, directory, () -> {
           prepare(cluster);
           return () -> {};

@@ -81,9 +81,11 @@ final class ReleaseCommand extends ReportingCommand {
     try (KvCluster ours = SpikeKvCluster.createFrom(Bench.launcher(), SpikeKvCluster.NAME, nodes, VALUE_BYTES);
         KvCluster theirs = SpikeKvCluster.createFrom(Objects.requireNonNull(baseline), BASELINE_NAME, nodes,
             VALUE_BYTES)) {
-      List<Series> all = new KvComparison(List.of(ours, theirs), WORKLOADS, secrets, concurrency, /* connecting= */ 0,
-          Bench.workDirectory(), this::printProgress)
-          .measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+      KvComparison comparison = new KvComparison(List.of(ours, theirs), WORKLOADS, secrets, concurrency,
+          /* connecting= */ 0,
+          Bench.workDirectory(), this::printProgress);
+      List<Series> all = comparison.whenWarm(Duration.ofSeconds(warmUp),
+          () -> comparison.measure(rounds, Duration.ofSeconds(seconds)));
       return new Report("Vault KV v2 requests", "(temporary)", VALUE_BYTES, all.subList(0, WORKLOADS.size()),
           all.subList(WORKLOADS.size(), all.size()));
     }

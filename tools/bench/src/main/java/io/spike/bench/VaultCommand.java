@@ -27,6 +27,7 @@ final class VaultCommand extends ReportingCommand {
   private List<KvWorkload> workloads = List.of();
   private boolean nativeTls;
   private int delayMillis;
+  private int cpuPercent;
   private int connecting;
   private int seconds;
   private int warmUp;
@@ -45,6 +46,8 @@ final class VaultCommand extends ReportingCommand {
         .with(Flag.value("NAME,...", "warm up and measure only these workloads, such as put,single-get", "--only"))
         .with(Flag.value("MS", "add this round-trip time between the nodes, in milliseconds; implies --nodes 3",
             "--delay").withDefault(0))
+        .with(Flag.value("PERCENT", "measure a second time with this share of a processor for each node; requires root",
+            "--cpu-limit").withDefault(0))
         .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
         .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload",
             "--connecting").withDefault(1500))
@@ -74,6 +77,7 @@ final class VaultCommand extends ReportingCommand {
       nodeCounts = List.of(3);
     }
     workloads = selectWorkloads(given);
+    cpuPercent = requireAtLeast(0, given, "--cpu-limit");
     nativeTls = given.has("--native-tls");
     connecting = requireAtLeast(0, given, "--connecting");
     seconds = requireAtLeast(1, given, "--seconds");
@@ -130,16 +134,27 @@ final class VaultCommand extends ReportingCommand {
       KvComparison comparison = new KvComparison(clusters, workloads, secrets, concurrency, connecting,
           Bench.workDirectory(),
           this::printProgress);
-      List<Series> measured = comparison.measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
       if (network.hasDelay()) {
         out().println("Round-trip time between the nodes: " + delayMillis + " ms. Client CPU includes the proxies.");
       }
-      out().println(
-          new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency)
-              .text());
-      out().flush();
-      return measured;
+      Duration measured = Duration.ofSeconds(seconds);
+      return comparison.whenWarm(Duration.ofSeconds(warmUp), () -> {
+        List<Series> all = new ArrayList<>(print(comparison.measure(rounds, measured), clusters));
+        if (cpuPercent > 0) {
+          out().println("With " + cpuPercent + "% of a processor for each node:");
+          print(comparison.measureWithCpuLimit(cpuPercent, rounds, measured), clusters)
+              .forEach(each -> all.add(new Series(each.key() + "-limited", each.title() + "-limited", each.rounds())));
+        }
+        return all;
+      });
     }
+  }
+
+  private List<Series> print(List<Series> measured, List<KvCluster> clusters) {
+    out().println(new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(),
+        clusters.getFirst().nodes(), concurrency).text());
+    out().flush();
+    return measured;
   }
 
   private Report report(List<Series> all) {

@@ -29,15 +29,17 @@ class AlternatingClusterBenchmarkTest {
     assertThat(run(2, new FakeCluster("A", true), new FakeCluster("B", false)))
         .allSatisfy(series -> assertThat(series.rounds()).hasSize(2))
         .extracting(Series::key, Series::inFlight).containsExactly(tuple("a-put", 3), tuple("a-get", 3),
-            tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-local-get", 1), tuple("a-encrypt", 3),
+            tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-poll", 3), tuple("a-local-get", 1),
+            tuple("a-encrypt", 3),
             tuple("a-login", 3), tuple("a-connect", 8), tuple("a-connect-p256", 8), tuple("a-mtls-connect", 8),
             tuple("a-mtls-connect-p256", 8), tuple("b-put", 3),
-            tuple("b-get", 3), tuple("b-single-put", 1), tuple("b-single-get", 1), tuple("a-put-beside-connects", 1));
+            tuple("b-get", 3), tuple("b-single-put", 1), tuple("b-single-get", 1), tuple("a-put-beside-connects", 1),
+            tuple("a-burst", 2_000));
   }
 
   private static List<Series> run(int rounds, KvCluster... clusters) throws Exception {
-    return new KvComparison(List.of(clusters), KvWorkload.ALONE, 10, 3, 5, Path.of(""), _ -> {}).measureWarm(rounds,
-        SHORT, SHORT);
+    KvComparison comparison = new KvComparison(List.of(clusters), KvWorkload.ALONE, 10, 3, 5, Path.of(""), _ -> {});
+    return comparison.whenWarm(SHORT, () -> comparison.measure(rounds, SHORT));
   }
 
   private final class FakeCluster implements KvCluster, KvCluster.Client {

@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
+import io.spike.testkit.CpuLimit;
 import io.spike.testkit.JwtSigner;
 import io.spike.testkit.MinioServer;
 import java.nio.file.Path;
@@ -37,6 +38,6 @@ class ArchitectureTest {
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..", "com.nimbusds..")
-          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, JwtSigner.class,
+          .or(belongToAnyOf(CommandException.class, Confirmation.class, CpuLimit.class, DevFile.class, JwtSigner.class,
               MinioServer.class)));
 }

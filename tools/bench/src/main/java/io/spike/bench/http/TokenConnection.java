@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
  */
 public final class TokenConnection implements AutoCloseable {
 
-  private static final int TIMEOUT_MILLIS = 30_000;
+  private static final int TIMEOUT_MILLIS = 120_000;
   private static final AtomicLong CONNECTION_COUNT = new AtomicLong();
 
   private final SSLSocket socket;
@@ -46,8 +46,21 @@ public final class TokenConnection implements AutoCloseable {
    */
   public static TokenConnection open(SSLContext tls, KeyExchange keyExchange, int port, String token)
       throws IOException {
+    return open(tls, keyExchange, port, token, InetAddress.getLoopbackAddress());
+  }
+
+  /** Connects from a loopback address that no recent connection had. Requires Linux. */
+  public static TokenConnection openFromNewAddress(SSLContext tls, int port, String token) throws IOException {
+    long number = CONNECTION_COUNT.incrementAndGet();
+    return open(tls, KeyExchange.X25519, port, token,
+        InetAddress.getByAddress(new byte[]{127, 1, (byte) (number >> 8), (byte) number}));
+  }
+
+  private static TokenConnection open(SSLContext tls, KeyExchange keyExchange, int port, String token,
+      InetAddress source) throws IOException {
     Socket plain = new Socket();
     try {
+      plain.bind(new InetSocketAddress(source, 0));
       plain.setTcpNoDelay(true);
       plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
