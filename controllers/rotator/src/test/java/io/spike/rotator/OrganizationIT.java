@@ -56,7 +56,8 @@ class OrganizationIT extends DatabaseFixture {
     List<IncidentItem> rows = rows(id);
     List<IncidentItem> noise = rows.stream().filter(this::isNoise).toList();
     List<IncidentItem> folded = rows.stream().filter(IncidentItem::setting).toList();
-    System.out.printf("first leaver: %d rows folded%n", folded.size());
+    System.out.printf("first leaver: %d rows folded, other noise %s%n", folded.size(),
+        noise.stream().filter(row -> !row.setting()).map(IncidentItem::name).toList());
     assertThat(folded).isSubsetOf(noise);
     run("", Stream
         .concat(Stream.of("incident", "mark", id, "--reason", "public", "--yes"), noise.stream().map(IncidentItem::id))
@@ -84,7 +85,8 @@ class OrganizationIT extends DatabaseFixture {
         .containsExactlyInAnyOrderElementsOf(knownToSecond.keySet());
     assertThat(secondNoise).as("what was marked once").extracting(IncidentItem::name)
         .doesNotContainAnyElementsOf(noise.stream().map(IncidentItem::name).toList());
-    assertThat(secondNoise).as("identifiers that the first developer never read").hasSizeLessThanOrEqualTo(2);
+    assertThat(secondNoise).filteredOn(row -> !row.setting()).as("identifiers that the first developer never read")
+        .hasSizeLessThanOrEqualTo(2);
     assertThat(spike.cli("incident", "get", id, "--check").status()).isZero();
   }
 

@@ -154,7 +154,7 @@ final class Team {
           random.nextBoolean() ? base64("url: " + url(values)) : "db=" + URLEncoder.encode(url(values), UTF_8)), users);
       case EDIT -> spike.patch(source, values.containsKey(".env")
           ? Map.of(".env", values.getOrDefault(".env", "").replace("LOG=", "LOG=x"))
-          : Map.of("note", "edited"));
+          : Map.of("region", "eu-west-1"));
       case OVERWRITE -> spike.patch(source, Map.of("password", Values.randomText(24)));
       case DELETE -> delete(source);
       case MOVE -> {

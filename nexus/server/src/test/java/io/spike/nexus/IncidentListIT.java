@@ -148,6 +148,20 @@ class IncidentListIT {
   }
 
   @Test
+  void weakPasswordIsFollowedToAnotherKey() throws Exception {
+    IncidentTenant t = new IncidentTenant(cluster, "list-renamed");
+    t.pilot.put(t.path("shared/office"), "{'api_key':'" + IncidentTenant.newValue() + "','door_code':'482913'}");
+    assertThat(t.read(t.logIn("default", "ann"), "shared/office")).isEqualTo(200);
+    String id = t.block("ann");
+    assertThat(unresolved(t.responder.get(id), "settings")).hasSize(1);
+
+    t.pilot.put(t.path("shared/office"), "{'api_key':'" + IncidentTenant.newValue() + "','value':'482913'}");
+
+    assertThat(t.responder.get(id).credentials()).filteredOn(row -> row.state() == State.EXPOSED)
+        .flatExtracting(row -> labels(t, row)).containsExactly("office#value");
+  }
+
+  @Test
   void settingBesideCredentialIsNotFoldedIfPasswordEqualsIt() throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "list-equal");
     t.pilot.put(t.path("shared/office"), "{'api_key':'" + IncidentTenant.newValue() + "','mascot':'sunflower'}");

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class CredentialIndex {
 
   private static final int MAX_CREDENTIALS = 5_000;
+  /** Counted apart, so that settings never take the place of a credential. */
+  private static final int MAX_SETTINGS = 1_000;
 
   private final ScanContext scan;
   private final EntryNames names;
@@ -27,6 +29,7 @@ final class CredentialIndex {
   private final Map<Long, Set<Credential>> byHash = new HashMap<>();
   private final Map<Long, Set<Credential>> bySecret = new HashMap<>();
   private final Map<Long, Boolean> isVisibleByEntry = new HashMap<>();
+  private int settings;
 
   CredentialIndex(ScanContext scan, List<Item> stored) {
     this.scan = scan;
@@ -53,7 +56,11 @@ final class CredentialIndex {
   }
 
   boolean isFull() {
-    return all.size() >= MAX_CREDENTIALS;
+    return all.size() - settings >= MAX_CREDENTIALS;
+  }
+
+  boolean hasRoomForSetting() {
+    return settings < MAX_SETTINGS;
   }
 
   /** Compares only with the credentials that are stored for this source, so it confirms no guess of another value. */
@@ -112,8 +119,11 @@ final class CredentialIndex {
     if (field != null) {
       byReference.putIfAbsent(reference, credential);
       credential.fields.put(reference, field);
-      credential.isBesideCredential |= field.isLikeSetting()
-          && fieldsOf(reference.entry()).filter(fields -> fields.isSettingBesideCredential(field)).isPresent();
+      if (field.isDoubtful() && !credential.isBesideCredential
+          && fieldsOf(reference.entry()).filter(fields -> fields.isSettingBesideCredential(field)).isPresent()) {
+        credential.isBesideCredential = true;
+        settings++;
+      }
       credential.hashes.addAll(field.hashes());
       field.hashes().forEach(hash -> byHash.computeIfAbsent(hash, _ -> new LinkedHashSet<>()).add(credential));
     }

@@ -4,6 +4,7 @@ import io.spike.api.CredentialPlace;
 import io.spike.api.IncidentItem;
 import io.spike.api.IncidentItem.State;
 import io.spike.nexus.incident.CredentialSearch.Coverage;
+import io.spike.nexus.inspect.value.ValueField;
 import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.incident.Finding.Kind;
 import io.spike.store.incident.IncidentChange.Evidence;
@@ -124,6 +125,10 @@ final class CredentialReview {
   private static Item weakest(List<Item> resolved) {
     return resolved.stream().map(Item::resolution).max(Comparator.comparing(Item::isAccepted)
         .thenComparing(each -> each.decision().map(Item.Decision::entry).orElse(0L))).orElseThrow();
+  }
+
+  boolean hasRow(long entry, ValueField field) {
+    return index.at(entry, field).isPresent();
   }
 
   boolean covers(Item item) {

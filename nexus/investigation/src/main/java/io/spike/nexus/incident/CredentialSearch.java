@@ -1,12 +1,16 @@
 package io.spike.nexus.incident;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import io.spike.api.CredentialPlace;
 import io.spike.nexus.inspect.exposure.ExposedValues;
 import io.spike.nexus.inspect.value.ValueField;
 import io.spike.nexus.inspect.value.VersionFields;
 import io.spike.store.incident.Finding;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Splits the versions that the subject knows into credentials, and finds the places that serve each. Not thread-safe. */
@@ -41,6 +44,7 @@ final class CredentialSearch {
   private final boolean addsCredentials;
   private final Map<List<Long>, Optional<List<ExposedValues.Shared>>> comparisons = new HashMap<>();
   private final Map<Long, List<ExposedValues.Copy>> copies = new HashMap<>();
+  private final Map<Long, Map<Long, Set<String>>> keysByHash = new HashMap<>();
   private final Set<Credential> uncompared = new HashSet<>();
 
   CredentialSearch(ScanContext scan, CredentialIndex index, boolean addsCredentials) {
@@ -119,21 +123,38 @@ final class CredentialSearch {
   /** Follows the doubtful values beside a credential within their own secret. Elsewhere, they would match by chance. */
   private void followSettings(Item item, long source, VersionFields known, List<ExposedValues.Shared> served,
       boolean mayAdd) {
-    known.all().stream().filter(known::isSettingBesideCredential).forEach(field -> {
-      boolean isServed = served.stream().anyMatch(version -> !keysWithSetting(version, field.hashes()).isEmpty());
-      (mayAdd && isServed ? Optional.of(index.add(source, source, field, item.finding)) : index.at(source, field))
-          .ifPresent(credential -> addSettingPlaces(credential, served));
-    });
+    List<ValueField> settings = known.all().stream().filter(known::isSettingBesideCredential).toList();
+    // A constant in a key that a rule derives can be changed only in the rule.
+    Collection<String> managed = settings.isEmpty() || !mayAdd
+        ? Set.of()
+        : new SecretRemedies(scan).managedKeys(names.fullPath(source));
+    settings.stream().flatMap(field -> mayAdd && index.hasRoomForSetting() && !managed.contains(field.key())
+        && served.stream().anyMatch(version -> !keysWith(version, field.hashes()).isEmpty())
+            ? Stream.of(index.add(source, source, field, item.finding))
+            : index.at(source, field).stream())
+        .distinct().toList().forEach(credential -> addSettingPlaces(credential, served));
   }
 
+  /** Whoever may not read a version gets what the last scan has stored, because a comparison could confirm a guess. */
   private void addSettingPlaces(Credential credential, List<ExposedValues.Shared> served) {
-    served.forEach(version -> addPlaces(credential, version, keysWithSetting(version, credential.hashes)));
+    for (ExposedValues.Shared version : served) {
+      if (index.isVisible(version.entry())) {
+        addPlaces(credential, version, keysWith(version, credential.hashes));
+      } else if (!Credential.wasReplaced(credential.item.finding)) {
+        addPlaces(credential, version,
+            credential.fields.values().stream().map(ValueField::key).collect(toSet()));
+      }
+    }
   }
 
-  private Set<String> keysWithSetting(ExposedValues.Shared version, Set<Long> hashes) {
-    return index.fieldsOf(version.entry()).stream().flatMap(fields -> fields.all().stream())
-        .filter(field -> field.isLikeSetting() && !field.isMarked() && !Collections.disjoint(hashes, field.hashes()))
-        .map(ValueField::key).collect(Collectors.toSet());
+  /** The keys that have an unmarked field with one of the hashes. */
+  private Set<String> keysWith(ExposedValues.Shared version, Set<Long> hashes) {
+    Map<Long, Set<String>> keys = keysByHash.computeIfAbsent(version.entry(),
+        entry -> index.fieldsOf(entry).stream().flatMap(fields -> fields.all().stream())
+            .filter(field -> !field.isMarked())
+            .flatMap(field -> field.hashes().stream().map(hash -> Map.entry(hash, field.key())))
+            .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toSet()))));
+    return hashes.stream().flatMap(hash -> keys.getOrDefault(hash, Set.of()).stream()).collect(toSet());
   }
 
   private Coverage recorded(long source, long holder) {

@@ -53,7 +53,7 @@ record ScanRows(Map<Long, IncidentItem> items, Map<Long, IncidentItem> credentia
       items.put(item.finding.id(), row.withSetting(listsValues && !row.covered() && unlisted.isSetting(item, row)));
     });
     return new ScanRows(sort(incident, items), review.describe(selection), listsValues
-        ? unlisted.noteAbout(incident.items(Kind.SECRET).stream().filter(review::covers).toList()).stream().toList()
+        ? unlisted.noteAbout(review).stream().toList()
         : List.of());
   }
 

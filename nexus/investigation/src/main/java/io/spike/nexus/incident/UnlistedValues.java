@@ -43,11 +43,12 @@ record UnlistedValues(ScanContext scan) {
         && new SecretRemedies(scan).managedKeys(row.name()).isEmpty();
   }
 
-  /** Doubtful values that no mark could cover alone, such as the words of a line, have no row. */
-  Optional<String> noteAbout(List<Item> secrets) {
-    List<String> names = secrets.stream().flatMap(item -> item.finding.entries().stream())
+  /** Some doubtful values have no row, such as the words of a line, which no mark could cover alone. */
+  Optional<String> noteAbout(CredentialReview review) {
+    List<String> names = scan.incident().items(Finding.Kind.SECRET).stream().filter(review::covers)
+        .flatMap(item -> item.finding.entries().stream())
         .flatMap(entry -> fieldsOf(entry).stream().flatMap(UnlistedValues::doubtful)
-            .filter(field -> !field.isLikeSetting())
+            .filter(field -> !review.hasRow(entry, field))
             .map(field -> scan.names().fullPath(entry) + "#" + field.name()))
         .distinct().sorted().toList();
     return names.isEmpty()

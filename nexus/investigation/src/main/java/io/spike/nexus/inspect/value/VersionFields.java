@@ -185,7 +185,8 @@ public final class VersionFields {
 
   /** Whether it counts as a setting only because the version has a credential. It could be a weak password. */
   public boolean isSettingBesideCredential(ValueField field) {
-    return !field.isMarked() && !countsDoubtful && field.isLikeSetting();
+    return !field.isMarked() && !countsDoubtful && field.isDoubtful()
+        && (field.naming() == ValueField.Naming.SPECIFIC || field.naming() == ValueField.Naming.GENERAL);
   }
 
   /** Whether it has a line without a name, or a URL with a credential under a marked key. */
