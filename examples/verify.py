@@ -368,7 +368,7 @@ SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"
 FLAG = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
          True: re.compile(FLAG + r"(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\Z)", re.DOTALL)}
-Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time presenter login")
+Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time presenter login first", defaults=[math.inf])
 
 def tenant_of(path):
     named = re.match("tenants/([a-z0-9][a-z0-9-]{0,62})/", path)
@@ -406,9 +406,11 @@ def records_of(one, form):
             if answer:
                 (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
                 time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
+                is_read = operation == "secret get" and not fields.get(8)
                 target = target_of(form, section.tenant, operation, path, actor, fields.get(13, b"").decode(), policy)
                 yield Record((sequence, ordinal), section.tenant, target, actor, operation, path, False, policy,
-                             fields.get(8, b"").decode(), section.node.decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode())
+                             fields.get(8, b"").decode(), section.node.decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode(),
+                             int.from_bytes(fields.get(7, b""), "little") if is_read else time)
     if one["parts"] and kind not in (66, 67) and subject not in (7, 8):
         actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
         presenter, login = (descriptor_field(one["parts"], field) for field in (7, 8))
@@ -465,7 +467,7 @@ class Query:
                     and outcomes.get(self["outcome"], self["outcome"] in ("", record.outcome))
                     and (self.is_rule(record.policy) or qualified and self.is_rule("policy %s/%s" % (target or tenant, record.policy[7:])))
                     and (record.request is None or self["request"] in ("", record.request)) and self["node"] in ("", record.node)
-                    and self.first <= record.place[0] <= (self.last or math.inf) and self.since <= record.time <= self.until)
+                    and self.first <= record.place[0] <= (self.last or math.inf) and self.since <= record.time and min(record.first, record.time) <= self.until)
 
 def tenant_names(span, records):
     names = {one.tenant: tenant_of(one.path) for one in records if one.operation == "secret get" and not one.outcome}
@@ -496,7 +498,7 @@ def verify_findings(findings, key):
         if any(matches) and record.place in listed:
             listed.remove(record.place)
         elif any(matches):
-            need(not all(matches) or query["request"] and record.request is None,
+            need(not all(matches) or query["request"] and record.request is None or record.time > query.until,
                  "record %d of entry %d matches the query, but is not listed as found" % record.place[::-1])
             undecided.append(str(record.place[0]))
     need(not listed, "the query does not select a record that is said to be found")

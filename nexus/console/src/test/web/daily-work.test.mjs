@@ -351,6 +351,19 @@ test("the audit page hides only the viewer's own browsing", async () => {
   await awaitRow(page, "secret metadata");
 });
 
+test("the audit page notes a count that the time range cuts", async () => {
+  const { page } = admin;
+  const read = () => stored("polled");
+  await put(`${FOLDER}polled`, '{"v":"1"}');
+  await read();
+  await read();
+  const until = Math.ceil(Date.now() / 1000) * 1000 + 1000;
+  await page.waitForFunction((time) => Date.now() > time, until);
+  await read();
+  await visit(page, `audit?path=${FOLDER}polled&until=${new Date(until).toISOString().slice(0, 19)}`);
+  await panel(page, "Records").getByText("the time range begins or ends between those").waitFor();
+});
+
 test("a failed rotation is shown, and the rule keeps the secret from moving", async () => {
   const path = `${FOLDER}rotated`;
   await put(path, '{"password":"rotated-1"}');

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { type Load, useLoad } from "../lib/load";
 import { type Fetch, fillPage, PAGE_SIZE, type Page } from "../lib/pages";
 import { number } from "../lib/text";
-import { Empty, Gaps, Loaded, Loading } from "./states";
+import { Empty, Gaps, Loaded, Loading, Notes } from "./states";
 
 /** Cells by column heading. */
 export type Columns<T> = Record<string, (row: T) => ComponentChildren>;
@@ -115,9 +115,10 @@ export function CursorTable<T>({ input, fetch, columns, empty }: Content<T> & { 
   return (
     <>
       <Loaded load={load}>
-        {({ items, gaps }) => (
+        {({ items, gaps, notes }) => (
           <>
             <Gaps gaps={gaps} />
+            <Notes notes={notes} />
             {items.length > 0 && <Rows rows={items} columns={columns} />}
             {load.loading && <Loading>Searching…</Loading>}
             {!load.loading && items.length === 0 && (

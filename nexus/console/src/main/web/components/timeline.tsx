@@ -6,7 +6,7 @@ import { href, type Params } from "../lib/route";
 import { count, number } from "../lib/text";
 import { DAY, HOUR, iso, MINUTE, type Range, toInput } from "../lib/time";
 import { Panel } from "./layout";
-import { Failure, Gaps } from "./states";
+import { Failure, Gaps, Notes } from "./states";
 import { Time } from "./values";
 
 const MAX_BARS = 100;
@@ -78,6 +78,7 @@ export function Timeline({ query, range, params }: { query: Schema["AuditQuery"]
       ) : (
         <>
           <Gaps gaps={mergeGaps(all.data?.gaps, denials.data?.gaps)} />
+          <Notes notes={all.data?.notes} />
           <div class="bars">
             {bars.map((bar) => {
               if (bar.total === 0) return <div key={bar.since} />;

@@ -8,10 +8,16 @@ export interface Page<T> {
   /** The cursor of the next page; empty for the last. */
   next?: string;
   gaps?: Gap[];
+  notes?: string[];
 }
 
 export function mergeGaps(...lists: (Gap[] | undefined)[]): Gap[] {
   return [...new Map(lists.flatMap((list) => list ?? []).map((gap) => [gap.message, gap])).values()];
+}
+
+function append<T>(page: Page<T>, more: Page<T>, items: T[]): Page<T> {
+  const notes = [...new Set([...(page.notes ?? []), ...(more.notes ?? [])])];
+  return { items, next: more.next, gaps: mergeGaps(page.gaps, more.gaps), notes };
 }
 
 export type Fetch<T> = (after: string, limit: number, signal: AbortSignal) => Promise<Page<T>>;
@@ -22,7 +28,7 @@ export function fillPage<T>(after: string, fetch: Fetch<T>): Loader<Page<T>> {
     let page: Page<T> = { items: [], next: after };
     do {
       const more = await fetch(page.next ?? "", PAGE_SIZE - page.items.length, signal);
-      page = { items: [...page.items, ...more.items], next: more.next, gaps: mergeGaps(page.gaps, more.gaps) };
+      page = append(page, more, [...page.items, ...more.items]);
       publish(page);
     } while (page.next && page.items.length < PAGE_SIZE);
     return page;
@@ -45,7 +51,7 @@ export function mergePages<T>(
         const earlier = all.get(id);
         all.set(id, earlier ? merge(earlier, item) : item);
       }
-      page = { items: [...all.values()], next: more.next, gaps: mergeGaps(page.gaps, more.gaps) };
+      page = append(page, more, [...all.values()]);
       publish(page);
     } while (page.next);
     return page;

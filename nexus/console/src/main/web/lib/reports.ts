@@ -71,8 +71,8 @@ export function lastCopyEnd(uses: Use[]): string | undefined {
 export function loadCounts(query: Schema["AuditQuery"]): Loader<Page<Group>> {
   return mergePages(
     async (after, signal) => {
-      const { groups = [], next, gaps } = await api.query({ ...query, after }, { signal });
-      return { items: groups, next, gaps };
+      const { groups = [], next, gaps, notes } = await api.query({ ...query, after }, { signal });
+      return { items: groups, next, gaps, notes };
     },
     (group) => group.key,
     (a, b) => ({ key: a.key, count: a.count + b.count }),

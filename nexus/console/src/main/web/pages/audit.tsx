@@ -102,8 +102,8 @@ function Records({ query }: { query: Schema["AuditQuery"] }) {
       <CursorTable
         input={query}
         fetch={async (after, limit, signal) => {
-          const { records, next, gaps } = await api.query({ ...query, after, limit }, { signal });
-          return { items: records, next, gaps };
+          const { records, next, gaps, notes } = await api.query({ ...query, after, limit }, { signal });
+          return { items: records, next, gaps, notes };
         }}
         empty={`No records match these filters.${query.path ? PATH_HINT : ""}`}
         columns={{
@@ -152,6 +152,7 @@ function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): vo
           "Offline copy until (UTC)": record.keptUntil && <Time value={record.keptUntil} />,
           Outcome: <Outcome record={record} />,
           Requests: number(record.count),
+          "Last request (UTC)": record.count > 1 && <Time value={record.last} />,
           Rule: record.policy,
           Tenant: record.tenant,
           Address: code(record.address),

@@ -41,6 +41,7 @@ export function WhoCan({ path, asOf }: { path: string; asOf?: string }) {
                 [asOf ? "Last seen, up to now (UTC)" : "Last seen (UTC)"]: (row) => <Time value={row.seen} />,
               }}
             />
+            {identities.length > 0 && <p class="muted">Repeated reads can take ten minutes to appear here.</p>}
           </>
         )}
       </Loaded>

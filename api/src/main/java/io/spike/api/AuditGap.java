@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
  *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY},
- *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED}, {@link #KEYS_EXPOSED},
+ *     {@link #NODE_UNREACHABLE}, {@link #RECORDS_PENDING}, {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED}, {@link #KEYS_EXPOSED},
  *     {@link #VALUES_NOT_COMPARED}, {@link #TEXT_NOT_SEARCHED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN}, {@link #SUBJECT_UNRESOLVED}, {@link #PATH_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
@@ -39,6 +39,10 @@ public record AuditGap(String reason, String tenant, String message, @OmitEmpty 
   public static final String ARCHIVE_UNAVAILABLE = "archive_unavailable";
   /** Records never reached the log, may have been lost with a node, or cannot be decrypted. */
   public static final String RECORDS_MISSING = "records_missing";
+  /** Another node is down or sealed, and may hold records that are not in the log. */
+  public static final String NODE_UNREACHABLE = "node_unreachable";
+  /** The responding node could not commit its own records. */
+  public static final String RECORDS_PENDING = "records_pending";
   /** A restore or a quorum recovery discarded the records of a period. */
   public static final String BACKUP_RESTORED = "backup_restored";
   /** The tenant's records from before an import are in another cluster. */

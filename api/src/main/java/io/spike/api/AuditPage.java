@@ -16,16 +16,25 @@ import org.jspecify.annotations.Nullable;
  *     after the response
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param notes what to know about counts that are only partly in the time range or group
  * @param login the query's login filter; empty if it has none, and from nodes of earlier versions, which ignore it
  */
 @Json
 public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups, String next, long first, long last,
-    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login) {
+    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login,
+    @OmitEmpty List<String> notes) {
 
   public AuditPage {
     records = List.copyOf(records);
     groups = List.copyOf(groups);
     gaps = List.copyOf(gaps);
+    notes = List.copyOf(notes);
+  }
+
+  /** A page without notes. */
+  public AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first, long last,
+      @Nullable ErrorCode err, List<AuditGap> gaps, String login) {
+    this(records, groups, next, first, last, err, gaps, login, List.of());
   }
 
   /** The number of records with one grouping key. */

@@ -166,18 +166,19 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
    * @param keptUntil until when the caller keeps an offline copy of the version; null for no copy
+   * @param last when the last of the counted requests arrived; null if there is only one
    */
   @Json
   public record Access(long number, Instant time, String actor, String operation, String path, String policy,
       String address, String request, String outcome, @OmitEmpty long version,
       @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter, @OmitEmpty String login,
-      @OmitEmpty @Nullable Instant keptUntil) {
+      @OmitEmpty @Nullable Instant keptUntil, @OmitEmpty @Nullable Instant last) {
 
     /** Without an offline copy. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
         String request, String outcome, long version, long count, String presenter, String login) {
       this(number, time, actor, operation, path, policy, address, request, outcome, version, count, presenter, login,
-          null);
+          null, null);
     }
 
     /** Without a login. */

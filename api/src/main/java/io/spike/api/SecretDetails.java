@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxVersions how many versions are kept
  * @param createdTime when the secret was created
  * @param updatedTime when it last changed
- * @param readTime when its values were last read; null if never, or if the node does not know yet
+ * @param readTime when its values were last read, except for up to ten minutes of repeats; null if never, or if the node does not know yet
  * @param casRequired whether writes must use check-and-set, by the secret's setting or its tenant's
  * @param deleteVersionAfter the lifetime of new versions, as a {@link GoDuration}; empty if they do not expire
  * @param customMetadata user-defined keys and values, sorted by key

@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param progress whether pages should say how far the scan is
  * @param within for the rotation debt, at most 100 secrets or folders to list; their values may have been exposed
  *     anywhere. Earlier releases ignore it
+ * @param withoutOpenCounts with {@code path}, for a hint: involves no other node, so counts and last times can lack ten
+ *     minutes of repeated reads
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
     String after, List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent,
-    boolean progress, List<String> within) {
+    boolean progress, List<String> within, boolean withoutOpenCounts) {
 
   public static final int MAX_WITHIN = 100;
 
@@ -45,7 +47,7 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   /** Without progress. */
   public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
       List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent) {
-    this(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, false, List.of());
+    this(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, false, List.of(), false);
   }
 
   /** With the default options. */
@@ -62,23 +64,29 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
     return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login, copies, allKeys, asCurrent,
-        progress, within);
+        progress, within, withoutOpenCounts);
   }
 
   public SecretUsesRequest withCopies(boolean follow) {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, follow, allKeys, asCurrent,
-        progress, within);
+        progress, within, withoutOpenCounts);
   }
 
   public SecretUsesRequest withProgress() {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true,
-        within);
+        within, withoutOpenCounts);
   }
 
   /** Returns this request for the debt of only these secrets or folders. */
   public SecretUsesRequest withinPaths(List<String> paths) {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent,
-        progress, paths);
+        progress, paths, withoutOpenCounts);
+  }
+
+  /** Returns this request with {@link #withoutOpenCounts}. */
+  public SecretUsesRequest asHint() {
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent,
+        progress, within, true);
   }
 
   /** Whether {@link #within} selects the secret at a path. */

@@ -32,7 +32,7 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    * @param actor its SPIFFE ID
    * @param policy the role, or the policy and its version, that allows it
    * @param grant the position of the entry that wrote that policy; 0.0 for a role
-   * @param seen when the identity last appeared in the log
+   * @param seen when the identity last appeared in the log, which gets repeated reads up to ten minutes late
    * @param login the last one with this ID and access, as {@code ISSUER:SUBJECT}; empty for an SVID
    */
   @Json

@@ -65,7 +65,7 @@ class AuditExportIT {
     try (ProcessCluster.Client client = cluster.client()) {
       long from = client.spike().log(Long.MAX_VALUE, 0, "").newest();
       IntStream.range(0, times).parallel().forEach(_ -> assertThat(client.spike().get(path)).isNotNull());
-      await().atMost(TIMEOUT).until(() -> client.spike().log(from, 0, "AccessRecorded").entries().stream()
+      await().atMost(TIMEOUT).until(() -> client.spike().log(from, 0, "AccessRecorded", true).entries().stream()
           .flatMap(entry -> entry.accesses().stream()).filter(access -> access.operation().equals("secret get"))
           .count() >= times);
     }

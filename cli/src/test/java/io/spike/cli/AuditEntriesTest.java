@@ -36,8 +36,8 @@ class AuditEntriesTest {
             + "keeps 10\n",
         ""));
     assertThat(shell.run("audit query --entries -f json").out()).isEqualTo(ENTRY.replace('\'', '"') + "\n");
-    assertThat(nexus.requests).containsExactly(LOG + " {'from':7,'to':0,'kind':'SecretWritten'}",
-        LOG + " {'from':0,'to':0,'kind':''}");
+    assertThat(nexus.requests).containsExactly(LOG + " {'from':7,'to':0,'kind':'SecretWritten','closeCounts':true}",
+        LOG + " {'from':0,'to':0,'kind':'','closeCounts':true}");
   }
 
   @Test
@@ -61,7 +61,9 @@ class AuditEntriesTest {
 
   @Test
   void pagingStopsAtNewestOrRequestedEntry() {
-    nexus.respond(LOG + " {'from':0,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':5,'newest':7}")
+    nexus
+        .respond(LOG + " {'from':0,'to':0,'kind':'','closeCounts':true}", 200,
+            "{'entries':[" + ENTRY + "],'next':5,'newest':7}")
         .respond(LOG + " {'from':5,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
     assertThat(shell.run("audit query --entries").out()).hasLineCount(2);
     nexus.respond(LOG + " {'from':0,'to':6,'kind':''}", 200, "{'entries':[],'next':6,'newest':9}")
@@ -114,5 +116,14 @@ class AuditEntriesTest {
   void invalidArgumentsFailBeforeConnecting(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
+  }
+
+  @Test
+  void listingReportsNodeWithOpenCounts() {
+    nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7,"
+        + "'gaps':[{'reason':'node_unreachable','tenant':'','message':'nexus-2 is silent'}]}");
+    Shell.Result result = nexus.shell().run("audit query --entries");
+    assertThat(result.exitCode()).isEqualTo(9);
+    assertThat(result.err()).contains("nexus-2 is silent");
   }
 }

@@ -40,10 +40,16 @@ class AuditExportTest {
 
   @BeforeEach
   void setUp() {
-    nexus.respond(LOG + " {'from':1,'to':0,'kind':''}", 200, page(1, 2, 3))
-        .respond(LOG + " {'from':3,'to':0,'kind':''}", 200, page(3, 3, 3))
-        .respond(LOG + " {'from':3,'to':3,'kind':''}", 200, page(3, 3, 3))
-        .respond(LOG + " {'from':4,'to':0,'kind':''}", 200, "{'entries':[],'next':4,'newest':3}");
+    stub(1, 0, page(1, 2, 3));
+    stub(3, 0, page(3, 3, 3));
+    stub(3, 3, page(3, 3, 3));
+    stub(4, 0, "{'entries':[],'next':4,'newest':3}");
+  }
+
+  /** Also for the first request of a single export. */
+  private static void stub(int from, int to, String page) {
+    String request = LOG + " {'from':" + from + ",'to':" + to + ",'kind':''";
+    nexus.respond(request + "}", 200, page).respond(request + ",'closeCounts':true}", 200, page);
   }
 
   private static String page(int first, int last, int newest) {
@@ -72,6 +78,16 @@ class AuditExportTest {
     assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\n");
     assertThat(export(file.toString()).exitCode()).isZero();
     assertThat(Files.readAllLines(file)).hasSize(3);
+  }
+
+  @Test
+  void singleExportReportsNodeWithOpenCounts() throws IOException {
+    nexus.respond(LOG + " {'from':1,'to':0,'kind':'','closeCounts':true}", 200, page(1, 2, 3).replace("'next'",
+        "'gaps':[{'reason':'node_unreachable','tenant':'','message':'nexus-2 is silent'}],'next'"));
+    Result result = export(directory.resolve("audit.jsonl").toString());
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(result.err()).contains("nexus-2 is silent");
+    assertThat(Files.readAllLines(directory.resolve("audit.jsonl"))).hasSize(3);
   }
 
   @Test
@@ -108,8 +124,7 @@ class AuditExportTest {
   }
 
   private void stubPage(int from, int to, int next, String... entries) {
-    nexus.respond(LOG + " {'from':" + from + ",'to':" + to + ",'kind':''}", 200,
-        "{'entries':[" + String.join(",", entries) + "],'next':" + next + ",'newest':3}");
+    stub(from, to, "{'entries':[" + String.join(",", entries) + "],'next':" + next + ",'newest':3}");
   }
 
   @Test

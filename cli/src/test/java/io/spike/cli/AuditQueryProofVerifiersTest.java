@@ -170,6 +170,18 @@ class AuditQueryProofVerifiersTest {
   }
 
   @Test
+  void proofThatOmitsCountAcrossUntilIsIncomplete() throws Exception {
+    long entry = log.recordCount(Instant.parse("2026-01-02T03:00:00Z"), Instant.parse("2026-01-02T03:09:00Z"));
+    AuditSpan span = span(1, entry);
+    String query = "--operation 'secret get' --to " + entry + " --until 2026-01-02T";
+    expect(ExitCode.INCOMPLETE, AuditFindings.FORMAT_2, query + "03:05:00Z", List.of(), span);
+    expect(PROVEN, AuditFindings.FORMAT_2, query + "03:05:00Z", List.of(new Found(entry, 0)), span);
+    expect(PROVEN, AuditFindings.FORMAT_2, query + "02:59:59Z", List.of(), span);
+    expect(REJECTED, AuditFindings.FORMAT_2, query + "03:09:00Z", List.of(), span);
+    assertBothVerifiers();
+  }
+
+  @Test
   void proofInFormatVersion1IsVerifiedByRerunningQuery() throws Exception {
     long accessEntry = log.recordAccesses();
     AuditSpan span = span(1, accessEntry);

@@ -71,21 +71,24 @@ public final class AccessRecordCrypto {
    * @throws SealedException if there is no key and the record is another tenant's, or the cluster is not initialized
    */
   public EncryptedRecord encrypt(String tenant, AccessRecord record) {
-    byte[] content = record.encode();
     try {
       UnsealedState unsealedState = unsealed.get();
       int tenantNumber = unsealedState.tenants().number(tenant)
           .filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
           .orElse(SYSTEM);
-      return new EncryptedRecord(tenantNumber,
-          withKeyType(BY_NAME_KEY,
-              SealManager.requireKeys(unsealedState, tenantNumber).journalCipher().encrypt(content)));
+      return encrypt(tenantNumber, record);
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;
       }
-      return new EncryptedRecord(SYSTEM, withKeyType(BY_SEAL_TIME_KEY, encryptToSealTimeKey(content)));
+      return new EncryptedRecord(SYSTEM, withKeyType(BY_SEAL_TIME_KEY, encryptToSealTimeKey(record.encode())));
     }
+  }
+
+  /** The same for a tenant whose keys must be in memory. */
+  public EncryptedRecord encrypt(int tenant, AccessRecord record) {
+    return new EncryptedRecord(tenant, withKeyType(BY_NAME_KEY,
+        SealManager.requireKeys(unsealed.get(), tenant).journalCipher().encrypt(record.encode())));
   }
 
   private boolean isWithoutKeys(int tenantNumber) {

@@ -90,8 +90,8 @@ public final class AuditEndpoints {
       .read(Routes.AUDIT_WHY, WhyRequest.class, WhyAnswer.class, "audit query");
 
   /**
-   * Read or set how a tenant's requests are recorded. {@code folded} writes one record per request, but aggregates
-   * identical requests above ten per second. {@code full} writes one record per request. {@code strict} commits the
+   * Read or set how a tenant's requests are recorded. {@code folded} writes one record per request, but counts up to
+   * ten minutes of repeated reads in one. {@code full} writes one record per request. {@code strict} commits the
    * record to the log before the response is sent.
    */
   public static final Endpoint<Recording, Recording> AUDIT_RECORDING = Endpoint

@@ -51,7 +51,10 @@ public final class AuditChecker implements Checker {
     List<JournalLoss> losses = history.eventsOfType(JournalLoss.class).toList();
     Predicate<Operation> mustBeRecorded = read -> read.is(Outcome.OK)
         && (read.key().startsWith(AuditModeTenant.STRICT.pathPrefix()) || losses.stream().noneMatch(
-            loss -> loss.node().equals(read.node()) && read.end() >= loss.start() && read.call() <= loss.end()));
+            loss -> loss.node().equals(read.node()) && read.call() <= loss.end()
+                && read.end() >= (read.key().startsWith(AuditModeTenant.FOLDED.pathPrefix())
+                    ? loss.repeatsStart()
+                    : loss.start())));
     List<Audited> records = history.eventsOfType(Audited.class)
         .filter(record -> record.operation().equals(READ_OPERATION)
             && record.outcome().isEmpty() && record.actor().contains("/workload/"))

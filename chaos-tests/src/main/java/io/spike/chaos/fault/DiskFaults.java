@@ -103,7 +103,7 @@ final class DiskFaults {
   static void replaceWithEmptyDisk(FaultInjection injection) throws IOException, InterruptedException {
     Server node = injection.leaderOrFollower();
     node.kill();
-    injection.allowAuditRecordLoss(node, MAX_AUDIT_REPLICATION_DELAY);
+    injection.allowAuditRecordLoss(node, MAX_AUDIT_REPLICATION_DELAY, MAX_AUDIT_REPLICATION_DELAY.plusMinutes(10));
     Shell.run("rm", "-r", node.disk().data());
     injection.cluster().start(node);
   }

@@ -103,7 +103,12 @@ final class FaultInjection {
 
   /** Declares that the audit records which {@code node} wrote during the last {@code period} may be lost. */
   void allowAuditRecordLoss(Server node, Duration period) {
-    environment.recorder().add(new Event.JournalLoss(now() - period.toNanos(), now(), node.name()));
+    allowAuditRecordLoss(node, period, period);
+  }
+
+  void allowAuditRecordLoss(Server node, Duration period, Duration periodOfRepeats) {
+    environment.recorder()
+        .add(new Event.JournalLoss(now() - period.toNanos(), now() - periodOfRepeats.toNanos(), now(), node.name()));
   }
 
   void markInForce() {

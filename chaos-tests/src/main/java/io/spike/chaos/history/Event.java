@@ -54,8 +54,10 @@ public sealed interface Event {
   /**
    * A fault may have destroyed the audit records that this node wrote during the interval to its journal, the local
    * file in which they wait for replication.
+   *
+   * @param repeatsStart where the interval begins for repeated reads, which wait longer
    */
-  record JournalLoss(long start, long end, String node) implements Event {}
+  record JournalLoss(long start, long repeatsStart, long end, String node) implements Event {}
 
   /** A stopped node had {@code held} log entries before other nodes lost their disks; {@code found} can be exported afterwards. */
   record Copy(String node, long held, long found) implements Event {}

@@ -123,11 +123,12 @@ class HistoryCheckersTest {
   @Test
   void auditCheckerToleratesRecordsLostWithDiskExceptInStrictMode() throws Exception {
     Checker checker = new AuditChecker();
-    Event loss = new Event.JournalLoss(4 * SECOND, 6 * SECOND, "nexus-1");
+    Event loss = new Event.JournalLoss(4 * SECOND, 0, 6 * SECOND, "nexus-1");
     accepts(checker, read(0, KEY, "a"), access(KEY, "read0", 1), read(4, KEY, "a"), loss);
     finds("has 0 records", checker, read(0, KEY, "a"), loss);
     finds("has 2 records", checker, read(0, KEY, "a"), access(KEY, "read0", 1), access(KEY, "read0", 1));
     finds("has 0 records", checker, read(4, "tenants/strict/registers/0", "a"), loss);
+    accepts(checker, read(1, "tenants/folded/registers/0", "a"), loss);
   }
 
   @Test

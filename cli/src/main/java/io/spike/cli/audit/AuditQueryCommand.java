@@ -50,7 +50,7 @@ public final class AuditQueryCommand extends ClusterVerb {
   protected Command declareCommand() {
     return WitnessCosigner.addTo(RowPrinter.addTo(AuditFilterFlags.addTo(Command.named("query", "",
         "Search the audit log, newest first.",
-        "Reads appear after about a second. Identical reads within a second may share one record with a count.",
+        "Reads appear after about a second. Repeated reads share one record with a count.",
         "--prove also writes the results to a file, with all other records in the same range of log entries",
         "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'.",
         "With --entries, --kind or --follow, it prints whole log entries instead of records, oldest first, and takes no other",

@@ -81,7 +81,7 @@ public final class AuditVerify implements Verb {
         printLine(out, "Witness", cosignature);
         if (!findings.undecided().isEmpty()) {
           printLine(out, "Undecided", findings.undecided().size()
-              + ", marked ?: they may also match, but the file lacks their request ID or tenant name");
+              + ", marked ?: they may also match, but the file lacks their request ID or tenant name, or they end after --until");
           // Older versions could not put the names of tenants into the file.
           return isLegacyFormat ? ExitCode.OK : ExitCode.INCOMPLETE;
         }

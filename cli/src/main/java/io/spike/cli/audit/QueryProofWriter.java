@@ -16,6 +16,7 @@ import io.spike.client.audit.FindingsVerifier;
 import io.spike.client.audit.ProvenQuery;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,20 +64,31 @@ final class QueryProofWriter {
       records.clear();
       audit.query(narrow(query, query.tenant(), last), records::add);
     }
+    AuditQuery proven = query;
+    List<AuditRecord> listed = records;
+    Instant until = query.until();
+    if (until != null && records.stream().anyMatch(record -> !record.last().isBefore(until))) {
+      // Verifiers select a count by its last time.
+      proven = narrow(query, query.tenant(), last).toBuilder().until(null).build();
+      listed = new ArrayList<>();
+      audit.query(proven, listed::add);
+      console
+          .notice("a count of repeated reads ends after --until, so the proof lists all matches up to entry " + last);
+    }
     long begin = first;
     long end = last;
     AuditSpan span = cosigner.cosign(client, () -> client.reports().span(begin, end), AuditSpan::checkpoint,
         AuditSpan::withCheckpoint);
-    List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
+    List<AuditFindings.Found> found = listed.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
-    byte[] proofJson = encode(ProvenQuery.text(limitToTenant(query, span), end), found, span, client);
+    byte[] proofJson = encode(ProvenQuery.text(limitToTenant(proven, span), end), found, span, client);
     int undecidedCount = verifyProof(proofJson, client, query).undecided().size();
     ProofFiles.write(file, proofJson, console);
     if (undecidedCount > 0)
       console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
           + undecidedCount
           + " other records match, because the log stores the request IDs of writes only in blinded form");
-    if (query.until() != null)
+    if (until != null)
       console.notice("accesses just before --until may be recorded after the entries in the file; use a later "
           + "--until to include them");
     return records;

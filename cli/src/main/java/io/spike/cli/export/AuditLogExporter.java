@@ -10,6 +10,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ final class AuditLogExporter {
   private final Consumer<String> notices;
   private final CursorStore cursorStore;
   private final MissingDetailsCounter missingDetails;
+  private final List<String> gaps = new ArrayList<>();
   private SealedTenantBacklog backlog;
   private @Nullable EntryFilter filter;
   private @Nullable Position lastPosition;
@@ -94,7 +96,8 @@ final class AuditLogExporter {
       interruption = once ? "interrupted before the end of the log" : "";
     }
     String missing = Stream
-        .of(interruption, backlog.summary(), filter == null ? missingDetails.summary() : filter.summary())
+        .of(interruption, String.join("; ", gaps), backlog.summary(),
+            filter == null ? missingDetails.summary() : filter.summary())
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
     if (!missing.isEmpty())
@@ -104,7 +107,7 @@ final class AuditLogExporter {
   /** Whether there is nothing more to send for now. After the first success, a continuous export waits out cluster outages. */
   private boolean sendNextPages(boolean once) throws IOException, CommandException, InterruptedException {
     try {
-      boolean atEnd = sendNewEntries();
+      boolean atEnd = sendNewEntries(once && !hasConnected);
       sendBacklog();
       return atEnd && !backlog.isCatchingUp();
     } catch (SpikeException e) {
@@ -130,11 +133,12 @@ final class AuditLogExporter {
     Thread.sleep(POLL_INTERVAL);
   }
 
-  private boolean sendNewEntries() throws IOException, CommandException, InterruptedException {
+  private boolean sendNewEntries(boolean closeCounts) throws IOException, CommandException, InterruptedException {
     if (!positionVerified && lastPosition != null)
       nextSequence = Math.min(nextSequence, resumeSequenceAfter(lastPosition));
     backlog.dropCaughtUpTenants(nextSequence);
-    LogAnswer page = client.log(nextSequence, 0, "");
+    LogAnswer page = client.log(nextSequence, 0, "", closeCounts);
+    page.gaps().forEach(gap -> gaps.add(gap.message()));
     hasConnected = true;
     positionVerified = true;
     deliver(backlog.holdSealedEntries(page.entries()));

@@ -13,6 +13,7 @@ import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -28,8 +29,10 @@ public record EntryListing(SpikeClient client, Console console, Format format, S
   /** Either end is 0 for that end of the log. */
   public int list(long from, long to) throws CommandException {
     MissingDetailsCounter missingDetails = new MissingDetailsCounter(_ -> {});
+    List<String> missing = new ArrayList<>();
     for (long next = from;;) {
-      LogAnswer page = client.log(next, to, kind);
+      LogAnswer page = client.log(next, to, kind, to == 0 && next == from);
+      page.gaps().forEach(gap -> missing.add(gap.message()));
       print(page.entries());
       page.entries().forEach(missingDetails::recordOutput);
       console.flush();
@@ -38,7 +41,9 @@ public record EntryListing(SpikeClient client, Console console, Format format, S
         break;
     }
     if (!missingDetails.summary().isEmpty())
-      throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + missingDetails.summary() + ".");
+      missing.add(missingDetails.summary());
+    if (!missing.isEmpty())
+      throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + String.join("; ", missing) + ".");
     return ExitCode.OK;
   }
 

@@ -97,7 +97,7 @@ final class ExposureWarnings {
     try {
       Set<String> gaps = new TreeSet<>();
       long identities = client.audit().onGap(gap -> gaps.add(gap.reason()))
-          .uses(new SecretUsesRequest(path, "", null, null, "", List.of(), "", true, false, 0)).stream()
+          .uses(new SecretUsesRequest(path, "", null, null, "", List.of(), "", true, false, 0).asHint()).stream()
           .filter(use -> use.path().equals(path) && use.state() == SecretUse.State.CURRENT && !use.allowed())
           .map(SecretUse::actor).distinct().count();
       if (identities > 0)

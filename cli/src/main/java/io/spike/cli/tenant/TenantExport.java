@@ -70,10 +70,11 @@ public final class TenantExport extends ClusterVerb {
         // notCarried() lists what the file leaves out.
         exported.notCarried()
             .forEach(omission -> console.notice("not exported: " + omission.what() + "; " + omission.why()));
+        exported.gaps().forEach(gap -> console.notice("the history is incomplete: " + gap.message()));
+        return exported.gaps().isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
       } catch (IOException e) {
         throw CommandException.usage(e.getMessage() + ".");
       }
-      return ExitCode.OK;
     };
   }
 }

@@ -191,6 +191,17 @@ public final class TestAuditLog implements AutoCloseable {
     return sequence;
   }
 
+  /** Records two reads as one count. */
+  public long recordCount(Instant first, Instant last) throws IOException {
+    byte[] count = new AccessRecord("spiffe://spike.ist/app", "secret get", "db/creds", "policy readers version 1",
+        "127.0.0.1", "id", Instant.EPOCH.until(first).toNanos(), "", 1, 2, Instant.EPOCH.until(last).toNanos())
+        .encode();
+    propose(store.accessRecords().buildProposal(0, SUPERUSER, "nexus-1", START, 1, List.of(count)));
+    long sequence = store.state().sequence();
+    sign();
+    return sequence;
+  }
+
   private static byte[] record(String path) {
     return new AccessRecord("spiffe://spike.ist/app", "secret get", path, "policy readers version 1", "127.0.0.1", "id",
         START, "").encode();

@@ -494,6 +494,11 @@ public final class SpikeClient implements AutoCloseable {
     return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));
   }
 
+  /** The same, after the nodes have committed their open counts of repeated reads if {@code closeCounts} is set. */
+  public LogAnswer log(long from, long to, String kind, boolean closeCounts) {
+    return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind, closeCounts));
+  }
+
   /** The addresses that this client was opened with. */
   public List<URI> addresses() {
     return caller.settings().addresses();

@@ -2,6 +2,7 @@ package io.spike.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.AuditGap;
 import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportAnswer;
@@ -37,6 +38,7 @@ final class TenantFile {
     long secrets = 0;
     long versions = 0;
     List<TenantImportAnswer.Loss> omissions = new ArrayList<>();
+    List<AuditGap> gaps = new ArrayList<>();
     String pageToken = "";
     do {
       TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, pageToken, withoutHistory));
@@ -50,10 +52,11 @@ final class TenantFile {
       secrets += response.secrets();
       versions += response.versions();
       omissions.addAll(response.notCarried());
+      gaps.addAll(response.gaps());
       pageToken = response.next();
     } while (!pageToken.isEmpty());
     out.flush();
-    return new Tenants.Exported(secrets, versions, List.copyOf(omissions));
+    return new Tenants.Exported(secrets, versions, List.copyOf(omissions), List.copyOf(gaps));
   }
 
   static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Map<Long, List<String>> approved,

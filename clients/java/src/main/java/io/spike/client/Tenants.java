@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.api.AuditGap;
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.TenantAnswer;
@@ -186,8 +187,14 @@ public final class Tenants {
    * @param secrets the number of secrets
    * @param versions the total number of versions
    * @param notCarried what the file does not contain
+   * @param gaps why the history may lack records; empty if no node holds any back
    */
-  public record Exported(long secrets, long versions, List<TenantImportAnswer.Loss> notCarried) {
+  public record Exported(long secrets, long versions, List<TenantImportAnswer.Loss> notCarried, List<AuditGap> gaps) {
+
+    /** A summary with no gaps. */
+    public Exported(long secrets, long versions, List<TenantImportAnswer.Loss> notCarried) {
+      this(secrets, versions, notCarried, List.of());
+    }
 
     /** A summary with no omissions. */
     public Exported(long secrets, long versions) {

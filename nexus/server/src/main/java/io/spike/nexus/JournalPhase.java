@@ -41,9 +41,16 @@ final class JournalPhase {
         tenant -> store.log().accessRecordProgress(tenant, config.self().name()).processStart()));
     progress = NodeProgress.watch(raft, journal);
     RecordingMode.TenantModeLookup modes = tenant -> RecordingMode.of(store.state(), tenant);
+    JournalLossCheck lossCheck = new JournalLossCheck(markers, store, replication.reader::catchUp,
+        config.self().name());
     JournalTask journalTask = components
-        .add(new JournalTask(journal, store, writer, clock, config.self().name(), id, modes,
-            new JournalLossCheck(markers, store, replication.reader::catchUp, config.self().name())));
+        .add(new JournalTask(journal, store, writer, clock, config.self().name(), id, modes, (task, deadline) -> {
+          if (journal.hasOpenCounts()) {
+            // Their numbers must follow all that the log has of this node.
+            replication.reader.catchUp(deadline);
+          }
+          lossCheck.run(task, deadline);
+        }));
     drain = new JournalDrain(store, raft, journalTask);
     audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
   }

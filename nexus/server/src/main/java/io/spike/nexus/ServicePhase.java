@@ -10,6 +10,7 @@ import io.spike.nexus.api.spike.HolderRoutes;
 import io.spike.nexus.api.spike.MoveRoutes;
 import io.spike.nexus.api.spike.RekeyRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.UpgradeRoutes;
 import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.backupservice.BackupDeletion;
@@ -84,7 +85,7 @@ final class ServicePhase {
         store.idBlocks()::isKnownToBeBlocked);
     NodeContext node = new NodeContext(config, startup.id(), store, raft, reader, writer, clock,
         new Tenants(store, reader, writer, config.autoCreateTenants()), new CheckpointWaiter(store, keys.checkpoints));
-    AuditFeature auditing = new AuditFeature(node, storage.index);
+    AuditFeature auditing = new AuditFeature(node, storage.index, recording.drain);
     secrets = new SecretFeature(node, auditing);
     auth = new AuthFeature(node, identity);
     UpgradeChecks upgradeChecks = new UpgradeChecks(store, reader, raft, auth.issuers(), storage.index);
@@ -107,7 +108,7 @@ final class ServicePhase {
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(incidents), auth.routes(incidents),
         CipherFeature.routes(node, keys.tenantRotations),
         auditing.routes(accessRules, tenants, incidents),
-        tenants.routes(secrets, policies, auth, grants, maintenance.scopeUsage, identity),
+        tenants.routes(secrets, policies, auth, auditing, grants, maintenance.scopeUsage, identity),
         KeyFeature.routes(node, keys.keepers, keys.collector, keys.unsealing, keys.restorer, keys.rotations,
             keys.tenantRotations, tenants),
         RekeyRoutes.of(new KeeperCountChange(store, reader, keys.survey, keys.rotations),
@@ -123,7 +124,7 @@ final class ServicePhase {
             new MoveCancellation(store, reader, writer, backups.task::catalog)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups.spool),
             new BackupDeletion(store, reader, backups.task)))
-        .flatMap(List::stream).toList());
+        .flatMap(List::stream).<SpikeRoute<?>>map(auditing::withOpenCounts).toList());
     vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.accessors(), auth.svids(), auth.logins(),
         auth.loopbackLogins(),
         auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader), CipherFeature.transit(node),

@@ -21,6 +21,7 @@ import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.RoleDirectory;
+import io.spike.nexus.journal.JournalDrain.ClosedCounts;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
@@ -91,7 +92,7 @@ class AuditIndexRebuildIT {
     EventStore store = cluster.leaderStore();
     LogReader reader = new LogReader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     try (AuditIndex index = store.auditIndex(directory)) {
-      AuditTrail trail = new AuditTrail(store, index, reader, List::of);
+      AuditTrail trail = new AuditTrail(store, index, reader, List::of, () -> ClosedCounts.NONE);
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> query(trail)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))

@@ -86,6 +86,7 @@ class CompactedLogProofsIT {
     verifiers = new BothVerifiers(admin.logKey(), directory);
     for (String tenant : TENANTS) {
       write = Position.parse(caller().put("tenants/" + tenant + "/db", "{'a':'1'}")).sequence();
+      admin.audit().recording(tenant, "full");
     }
   }
 

@@ -99,6 +99,7 @@ class DeferredCheckpointsIT {
     key = VerifierKey.parse(clients.getFirst().logKey());
     setSizeLimit(0);
     new AuditCaller(cluster, TestCluster.SUPERUSER).put("tenants/pepsi/db", "{'a':'1'}");
+    clients.getFirst().audit().recording("pepsi", "full");
   }
 
   private void collectFromEveryApi() throws Exception {

@@ -23,6 +23,7 @@ import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.RoleDirectory;
+import io.spike.nexus.journal.JournalDrain.ClosedCounts;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
@@ -92,7 +93,8 @@ class ExposedValuesIT {
             new AccountDirectory(store, writer, issuers), cluster.roles,
             Instant::now),
         new SecretBindingLookup(store, metadata));
-    return new ExposureReports(new AuditTrail(store, index, reader, List::of), rules, metadata, splitter);
+    return new ExposureReports(new AuditTrail(store, index, reader, List::of, () -> ClosedCounts.NONE), rules, metadata,
+        splitter);
   }
 
   private Call callOf(String caller) throws Exception {

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +107,12 @@ class Invariant07AccessesRecordedIT {
       List<LogEntry.Access> accesses = entries.stream().flatMap(entry -> entry.accesses().stream())
           .filter(access -> access.operation().startsWith("cipher ") || access.operation().equals("secret get"))
           .toList();
-      assertThat(accesses).extracting(LogEntry.Access::request).containsExactlyInAnyOrderElementsOf(requestIds);
+      // Repeated reads share a record, which has the ID of the first.
+      UnaryOperator<String> counted = request -> request.startsWith("read") ? "read" : request;
+      assertThat(accesses).extracting(LogEntry.Access::request).doesNotHaveDuplicates().isSubsetOf(requestIds);
+      assertThat(accesses.stream()
+          .flatMap(access -> Stream.generate(access::request).limit(Math.max(1, access.count()))).map(counted))
+          .containsExactlyInAnyOrderElementsOf(requestIds.stream().map(counted).toList());
       assertThat(accesses).allSatisfy(access -> {
         assertThat(access.actor()).isEqualTo(TestCluster.SUPERUSER);
         boolean read = access.operation().equals("secret get");

@@ -17,10 +17,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,10 @@ class RootKeyRecoveryIT {
       RawHttps admin = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
       assertThat(admin.post("/v1/tenants", "{\"name\":\"acme\"}").status()).isEqualTo(200);
       for (Map.Entry<String, String> write : FIRST_WRITES.entrySet()) {
-        Response refused = admin.post(write.getKey(), write.getValue());
+        // The first responses can come before the leader has checked the Keepers.
+        Response refused = Awaitility.await().pollDelay(Duration.ZERO).atMost(TestCluster.TIMEOUT).until(
+            () -> admin.post(write.getKey(), write.getValue()),
+            response -> !(response.body() + response.header("X-Spike-Message")).contains("not checked the Keepers"));
         assertThat(refused.status()).as(write.getKey()).isEqualTo(503);
         assertThat(refused.body() + refused.header("X-Spike-Message")).contains("'spike operator shards export'");
       }

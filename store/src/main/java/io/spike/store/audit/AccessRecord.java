@@ -1,8 +1,10 @@
 package io.spike.store.audit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.Access;
+import java.nio.ByteBuffer;
 
 /**
  * An audit record of one served request, or of several that differ only in time and request ID. Contains no secret
@@ -26,6 +28,11 @@ import io.spike.store.proto.Access;
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
     long time, String outcome, long version, int count, long lastTime, String presenter, String login,
     long keptUntil) {
+
+  /** The longest time between the first and the last request of an access record. Queries rely on it. */
+  public static final long MAX_SPAN_NANOS = 10L * 60 * 1_000_000_000;
+  /** The operation that reads a secret's values. */
+  public static final String READ = "secret get";
 
   /** A record without an offline copy. */
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
@@ -68,6 +75,21 @@ public record AccessRecord(String actor, String operation, String path, String p
   public AccessRecord mergeKey() {
     return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter, login,
         Long.signum(keptUntil));
+  }
+
+  /** Whether its repeats may wait for a count: it is a successful read that declares no offline copy. */
+  public boolean isCountable() {
+    return operation.equals(READ) && outcome.isEmpty() && version > 0 && keptUntil == 0;
+  }
+
+  /** A hash of the {@link #mergeKey}. A caller cannot choose it to match that of another record. */
+  public long fingerprint() {
+    return ByteBuffer.wrap(Crypto.sha256(mergeKey().encode())).getLong();
+  }
+
+  /** Whether a merge would stay within {@link #MAX_SPAN_NANOS}. */
+  public boolean canMerge(AccessRecord other) {
+    return Math.max(lastTime, other.lastTime) - Math.min(time, other.time) <= MAX_SPAN_NANOS;
   }
 
   /** Merges two records of the same {@link #mergeKey}, keeping this one's request ID. */

@@ -122,6 +122,9 @@ public final class FeatureLevel {
   /** From this level on, clients can declare offline copies. Earlier releases would drop them from the audit summary. */
   public static final int OFFLINE_COPIES = 8;
 
+  /** Repeated reads reach the log as counts, and the system tenant has a recording mode. */
+  public static final int COUNTED_REPEATS = 8;
+
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** The level of the previous release. A cluster below it serves no data, so services need no check for a level up to it. */

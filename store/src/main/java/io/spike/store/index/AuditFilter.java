@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param request request ID as sent
  * @param node the node that responded
  * @param since start time, inclusive, nanoseconds since 1970
- * @param until end time, exclusive
+ * @param until end time, exclusive. A count of reads matches if its span overlaps the range
  * @param from sequence of the first entry
  * @param to sequence of the last entry
  * @param caller selects records by their actor, presenter and login; null for all
@@ -130,8 +130,26 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
         && (tenant == null || tenant == record.tenant() || matchesTarget(record, tenants))
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
-        && access.lastTime() >= since && (until == 0 || access.lastTime() < until)
+        && access.lastTime() >= since
+        && (until == 0 || (access.isCountable() ? access.time() : access.lastTime()) < until)
         && (caller == null || caller.test(access));
+  }
+
+  /** Whether it can select a count of repeated reads. */
+  public boolean maySelectCounts() {
+    return matchesOperation(operation, AccessRecord.READ) && matchesOutcome("");
+  }
+
+  /** No matching record ends at or after this time; 0 for no limit. A count that begins in the range can end after it. */
+  public long lastTimeLimit() {
+    return until == 0 || !maySelectCounts()
+        ? until
+        : Math.min(until, Long.MAX_VALUE - AccessRecord.MAX_SPAN_NANOS) + AccessRecord.MAX_SPAN_NANOS;
+  }
+
+  /** Whether requests between these times lie partly outside the time range. */
+  public boolean cuts(long firstTime, long lastTime) {
+    return firstTime < since || (until != 0 && lastTime >= until);
   }
 
   private boolean matchesTarget(IndexedRecord record, TenantNames tenants) {

@@ -52,6 +52,7 @@ public final class IndexReader {
   private final Set<Integer> unavailableTenants;
   private @Nullable Set<Integer> unsummarizedTenants;
   private boolean hasEstimatedUses;
+  private List<String> silentNodes = List.of();
 
   IndexReader(IndexDatabase rows, AuditLog auditLog, UnsealedState unsealedState, AuditIndex.PolicyOwners owners,
       Set<Integer> unindexedTenants, IdentityDirectory directory) {
@@ -77,6 +78,18 @@ public final class IndexReader {
     this.index = base.index;
     this.segments = base.segments;
     this.summary = base.summary;
+    this.silentNodes = base.silentNodes;
+  }
+
+  /** Names the nodes that could not commit their open counts of repeated reads for this query. */
+  public void setSilentNodes(List<String> nodes) {
+    silentNodes = nodes;
+  }
+
+  /** The silent nodes that may hold repeats which {@code filter} selects. Their first reads may be missing too. */
+  public List<String> nodesWithOpenCounts(AuditFilter filter) {
+    return silentNodes.stream()
+        .filter(node -> filter.maySelectCounts() && (filter.node().isEmpty() || filter.node().equals(node))).toList();
   }
 
   /** A reader for which all identities of a tenant, in {@link #newestRecordPerCredential}, are only these. */

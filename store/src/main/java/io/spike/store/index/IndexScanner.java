@@ -276,7 +276,7 @@ final class IndexScanner {
   }
 
   private static long newestTime(AuditFilter filter, IndexedRecord.@Nullable Position after) {
-    return after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
+    return after != null ? after.time() : filter.until() > 0 ? filter.lastTimeLimit() - 1 : Long.MAX_VALUE;
   }
 
   private static boolean isInRange(IndexedRecord.Position position, AuditFilter filter,

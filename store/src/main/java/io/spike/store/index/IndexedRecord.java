@@ -102,7 +102,7 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
 
   /** Whether the request read a secret's values. */
   public boolean isRead() {
-    return access.operation().equals("secret get");
+    return access.operation().equals(AccessRecord.READ);
   }
 
   /** This record with the request ID that it was found by; an ordinary entry stores only the blinded ID. */

@@ -42,7 +42,8 @@ public final class SegmentRecords {
   List<SegmentInfo> candidates(AuditFilter filter, long packedUpTo) {
     return log.log().segments()
         .segments(segment -> segment.getLast() <= packedUpTo && segment.getMaxTime() >= Math.max(1, filter.since())
-            && (filter.until() == 0 || segment.getMinTime() < filter.until()) && segment.getLast() >= filter.from()
+            && (filter.until() == 0 || segment.getMinTime() < filter.lastTimeLimit())
+            && segment.getLast() >= filter.from()
             && (filter.to() == 0 || segment.getFirst() <= filter.to()));
   }
 

@@ -8,6 +8,7 @@ import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +40,10 @@ public final class TenantDecider {
       case TenantCommand.MoveKeys c ->
         decideNewKey(log, c.event().tenant(), tenant -> TenantHeldKeyDecider.decide(tenant, c, log));
       // Cluster administrators belong to the system tenant, so nobody could lift its suspension.
-      case TenantEvent.TenantChanged c -> decideForExisting(log, c.tenant(), tenant -> tenant.number() == 0
-          ? Decision.refuse(new Refusal.Malformed())
-          : Decision.accept(c));
+      case TenantEvent.TenantChanged c -> decideForExisting(log, c.tenant(),
+          tenant -> tenant.number() == 0 && !isRecordingChange(c, log)
+              ? Decision.refuse(new Refusal.Malformed())
+              : Decision.accept(c));
       case TenantEvent.TenantErased c ->
         decideForExisting(log, c.tenant(), tenant -> Decision.accept(c, tenant.number() != 0));
       case TenantEvent.ErasureStep c -> findTenant(log, c.tenant()).map(tenant -> tenant.state() == Tenant.State.ERASED
@@ -52,6 +54,11 @@ public final class TenantDecider {
       case TenantEvent.TenantKeyRetired c ->
         decideForExisting(log, c.tenant(), tenant -> TenantKeyDecider.retire(tenant, c, log));
     };
+  }
+
+  private static boolean isRecordingChange(TenantEvent.TenantChanged change, LogView log) {
+    return Cluster.of(log).featureLevel() >= FeatureLevel.COUNTED_REPEATS
+        && change.changes().values().keySet().equals(Set.of(TenantSetting.RECORDING));
   }
 
   private static Decision create(TenantEvent.TenantCreated event, LogView log) {

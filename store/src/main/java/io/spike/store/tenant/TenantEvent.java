@@ -149,12 +149,12 @@ public sealed interface TenantEvent extends Event {
    */
   record TenantChanged(int tenant, TenantSettings changes) implements TenantEvent, TenantCommand {
 
-    /** In a mutation, refers to the tenant that the same proposal creates. */
+    /** In a mutation with a name, refers to the tenant that the same proposal creates. */
     public static final int NEW = 0;
 
     @Override
     public Command resolve(String path, EncryptionContext context) {
-      return tenant == NEW ? new TenantChanged(context.nextTenant(), changes) : this;
+      return tenant == NEW && !path.isEmpty() ? new TenantChanged(context.nextTenant(), changes) : this;
     }
 
     @Override

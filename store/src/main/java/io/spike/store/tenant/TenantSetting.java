@@ -28,7 +28,7 @@ public enum TenantSetting {
   /** Maximum bytes of everything that it stores, history included, 0 for unlimited. Proposers enforce it. */
   MAX_STORED_BYTES(22, false),
   /**
-   * How access is recorded. 0 (folded): equivalent responses beyond ten per second share a record; 1 (full): one record
+   * How access is recorded. 0 (folded): repeats share a record; 1 (full): one record
    * each; 2 (strict): each is recorded before the response is sent.
    */
   RECORDING(32, 2);

@@ -34,7 +34,7 @@ public final class FindingsVerifier {
    * @param found the listed records: all that are known to match, and none that is known not to
    * @param span the verified span
    * @param undecided unlisted records that may match: the log has their request ID only in blinded (unreadable) form,
-   *     or the file lacks their tenant's name
+   *     the file lacks their tenant's name, or they count repeated reads on both sides of the query's end
    */
   public record Proven(String query, Set<Found> found, SpanVerifier.Proven span, Set<Found> undecided) {
 
@@ -106,7 +106,7 @@ public final class FindingsVerifier {
       if (matches == 0 || unmatchedListed.remove(record.position())) {
         continue;
       }
-      if (matches == possibleNames.size() && !query.needsUndisclosedRequestId(record)) {
+      if (matches == possibleNames.size() && !query.isUncertainOf(record)) {
         throw new UnprovenException(describe(record.position()) + " matches the query but is missing from the results");
       }
       undecided.add(record.position());

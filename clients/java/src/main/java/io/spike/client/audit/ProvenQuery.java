@@ -132,9 +132,9 @@ public final class ProvenQuery {
     return names;
   }
 
-  /** Whether the query filters on a request ID that the record has only in blinded form. */
-  boolean needsUndisclosedRequestId(SpanRecord record) {
-    return !flag("request").isEmpty() && record.requestId() == null;
+  /** Whether the query filters on a request ID that the record has only in blinded form, or ends inside its count. */
+  boolean isUncertainOf(SpanRecord record) {
+    return (!flag("request").isEmpty() && record.requestId() == null) || instant(record.time()).isAfter(until);
   }
 
   /** Whether it selects a record whose tenant has this name; a blinded request id counts as matching. */
@@ -142,7 +142,6 @@ public final class ProvenQuery {
     String path = record.fullPath(tenant);
     String target = isLegacyFormat ? "" : record.targetTenant();
     long sequence = record.position().sequence();
-    Instant time = instant(record.time());
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))
         && (matchesFlag("actor", record.actor()) || matchesFlag("actor", record.presenter()))
@@ -152,7 +151,8 @@ public final class ProvenQuery {
         && matchesOutcome(record.outcome()) && matchesPolicy(record.policy(), target.isEmpty() ? tenant : target)
         && (record.requestId() == null || matchesFlag("request", record.requestId()))
         && matchesFlag("node", record.node())
-        && sequence >= from && (to == 0 || sequence <= to) && !time.isBefore(since) && !time.isAfter(until);
+        && sequence >= from && (to == 0 || sequence <= to) && !instant(record.time()).isBefore(since)
+        && !instant(record.firstTime()).isAfter(until);
   }
 
   private boolean matchesFlag(String name, String value) {

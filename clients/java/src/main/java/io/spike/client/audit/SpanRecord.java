@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param targetTenant name of the tenant that a record of the system tenant is about; else empty
  * @param isTenantRelative whether {@code path} is relative to the tenant
  * @param requestId null if the entry has the request ID only in blinded (unreadable) form
+ * @param firstTime of the first read, for a count of repeated reads; otherwise {@code time}
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
 record SpanRecord(Found position, long tenant, String targetTenant, String actor, String operation, String path,
     boolean isTenantRelative,
-    String policy, String outcome, String node, @Nullable String requestId, long time, String presenter, String login) {
+    String policy, String outcome, String node, @Nullable String requestId, long firstTime, long time, String presenter,
+    String login) {
 
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/");
   private static final int DENIED = 64;
@@ -71,7 +73,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
       if (section.records().get(i).length > 0) {
         ProtobufFields<UnprovenException> fields = ProtobufFields.read(section.records().get(i),
             UnprovenException::malformedPayload);
-        long lastRequestTime = fields.number(11);
+        long time = fields.number(11) == 0 ? fields.number(7) : fields.number(11);
+        boolean isRead = fields.text(2).equals("secret get") && fields.text(8).isEmpty();
         String target = isFormat3 && section.tenant() == 0
             ? AuditTarget.ofAccess(fields.text(1), fields.text(13), fields.text(4), fields.text(2), fields.text(3))
             : targetTenantOf(section.tenant(), fields.text(2), fields.text(3));
@@ -81,7 +84,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
             false,
             fields.text(4),
             fields.text(8), section.node(), fields.text(6).isEmpty() ? null : fields.text(6),
-            lastRequestTime == 0 ? fields.number(7) : lastRequestTime, fields.text(12),
+            isRead ? fields.number(7) : time, time, fields.text(12),
             fields.text(13)));
       }
     }
@@ -98,7 +101,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
         "denied", stored.kind() == DENIED ? "" : stored.nodeNameAt(eventData.position()),
-        descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime,
+        descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime, lastRequestTime,
         descriptor.presenter(), descriptor.login());
   }
 
@@ -119,7 +122,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), target, descriptor.actor(), operation, path,
         isTenantRelative, descriptor.policy(),
         "", "",
-        null, stored.time(),
+        null, stored.time(), stored.time(),
         descriptor.presenter(), descriptor.login());
   }
 

@@ -13,6 +13,7 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encrypts the audit record of a request and appends it to the local {@link Journal}, a write-ahead buffer for the
@@ -29,6 +30,7 @@ public final class AccessJournal implements Audit.AccessLog {
   private final Journal journal;
   private final JournalTask task;
   private final RecordingMode.TenantModeLookup modes;
+  private final RecentReads recentReads = new RecentReads();
 
   /** Encrypts with the keys of {@code store}; {@code task} moves the records from {@code journal} into the log. */
   public AccessJournal(EventStore store, Journal journal, JournalTask task, RecordingMode.TenantModeLookup modes) {
@@ -47,7 +49,7 @@ public final class AccessJournal implements Audit.AccessLog {
     // All are appended before the first wait, so that they share a commit.
     List<PendingRecord> records = new ArrayList<>(events.size());
     for (AccessEvent event : events) {
-      records.add(appendToJournal(event));
+      appendToJournal(event).ifPresent(records::add);
     }
     for (PendingRecord record : records) {
       if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining())
@@ -57,16 +59,31 @@ public final class AccessJournal implements Audit.AccessLog {
     }
   }
 
-  private PendingRecord appendToJournal(AccessEvent event) throws Exception {
+  /** Empty for a repeated read, which has no number yet. */
+  private Optional<PendingRecord> appendToJournal(AccessEvent event) throws Exception {
     String subject = event.subject();
     long time = Clocks.nanos(event.time());
-    AccessRecordCrypto.EncryptedRecord record = store.accessRecords().encrypt(owningTenant(event),
-        new AccessRecord(event.caller().spiffeId(), event.permissions().access().operation().auditName(),
-            subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject,
-            event.caller().policy(),
-            event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
-            event.caller().presenter(), event.caller().login(), event.keptUntil()));
-    return journal.append(record.tenant(), record.encrypted());
+    AccessRecord access = new AccessRecord(event.caller().spiffeId(),
+        event.permissions().access().operation().auditName(),
+        subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject,
+        event.caller().policy(),
+        event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
+        event.caller().presenter(), event.caller().login(), event.keptUntil());
+    AccessRecordCrypto.EncryptedRecord record = store.accessRecords().encrypt(owningTenant(event), access);
+    if (!access.isCountable() || !task.countsRepeats(record.tenant())) {
+      return Optional.of(journal.append(record.tenant(), record.encrypted()));
+    }
+    long fingerprint = access.fingerprint();
+    Optional<PendingRecord> appended = recentReads.contains(fingerprint, time)
+        && journal.tryAppendRepeat(record.tenant(), record.encrypted())
+            ? Optional.empty()
+            : Optional.of(journal.append(record.tenant(), record.encrypted()));
+    recentReads.add(fingerprint);
+    if (appended.isEmpty() && task.isDraining()) {
+      // The drain began after the check above, and may have missed this repeat.
+      task.closeCounts(event.deadline().plus(GRACE));
+    }
+    return appended;
   }
 
   private static String owningTenant(AccessEvent event) {

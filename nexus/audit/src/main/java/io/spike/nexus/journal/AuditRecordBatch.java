@@ -59,6 +59,9 @@ final class AuditRecordBatch {
       group.individualCount++;
       return false;
     }
+    if (aggregate != null && !aggregate.canMerge(accessRecord)) {
+      return false;
+    }
     if (aggregate == null) {
       group.aggregateIndex = records.size();
     }

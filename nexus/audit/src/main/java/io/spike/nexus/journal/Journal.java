@@ -2,9 +2,10 @@ package io.spike.nexus.journal;
 
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Clocks;
+import io.spike.store.AccessRecordCrypto.EncryptedRecord;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,9 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +36,8 @@ import org.slf4j.LoggerFactory;
  * A local write-ahead buffer that holds audit records until they are committed to the replicated log. An appended
  * record survives a process crash immediately, and a machine crash after 50 ms; appends do not wait for fsync. Records
  * are numbered per tenant and run, which is one start of the process. Thread-safe.
+ *
+ * <p>Repeated reads wait in {@link RepeatFiles}, as durably, and get their numbers once they are counted.
  *
  * <p>When the journal is full, records are rejected, never dropped. It has its own size limit, so that a long partition
  * cannot use up the space that the replica needs.
@@ -55,6 +61,9 @@ public final class Journal implements AutoCloseable {
   /** Oldest first; the last is being written. This and the following fields are guarded by the lock. */
   private final Deque<JournalFile> files = new ArrayDeque<>();
   private final Map<Integer, RecordCounter> countersByTenant = new HashMap<>();
+  private final RepeatFiles repeats;
+  /** Files of repeats that are counted. They must be gone before their counts are submitted. */
+  private final List<JournalFile> replaced = new ArrayList<>();
   private @Nullable JournalFile currentFile;
   private long nextFileNumber;
   private long bytes;
@@ -63,6 +72,7 @@ public final class Journal implements AutoCloseable {
   /** These two are written under the lock, and read without it: a write that hangs holds the lock. */
   private volatile long pendingWrite = -1;
   private volatile Pending pending = new Pending(0, null);
+  private volatile boolean hasOpenCounts;
 
   private record Pending(long bytes, @Nullable Instant since) {}
 
@@ -103,6 +113,7 @@ public final class Journal implements AutoCloseable {
     this.lastCommittedRunId = lastCommittedRunId;
     this.maxBytes = maxBytes;
     Files.createDirectories(directory);
+    repeats = new RepeatFiles(directory);
     List<Path> leftovers = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, FILE_GLOB)) {
       found.forEach(leftovers::add);
@@ -114,9 +125,11 @@ public final class Journal implements AutoCloseable {
       highestRunId = file.read().stream().mapToLong(PendingRecord::runId).reduce(highestRunId, Math::max);
       files.add(file);
       bytes += file.bytes();
-      nextFileNumber = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
+      nextFileNumber = file.number() + 1;
     }
+    repeats.all().forEach(file -> nextFileNumber = Math.max(nextFileNumber, file.number() + 1));
     publishBacklog();
+    publishOpenCounts();
     this.runId = Math.max(Clocks.nanos(clock), highestRunId + 1);
     this.syncTask = PeriodicTask.every("journal-sync", SYNC_INTERVAL, this::sync).onPlatformThread().start();
   }
@@ -173,15 +186,95 @@ public final class Journal implements AutoCloseable {
     return stored;
   }
 
+  /** Stores a repeated read for a later count. Returns false, and stores nothing, if it must be appended instead. */
+  boolean tryAppendRepeat(int tenant, byte[] encrypted) {
+    lock.lock();
+    try {
+      if (rejecting || bytes >= maxBytes || repeats.isFull()) {
+        return false;
+      }
+      pendingWrite = writeCount++;
+      repeats.append(tenant, encrypted, clock.instant(), () -> nextFileNumber++);
+      hasOpenCounts = true;
+      return true;
+    } catch (IOException e) {
+      LOG.debug("cannot store a repeated read in {}", directory, e);
+      return false;
+    } finally {
+      pendingWrite = -1;
+      lock.unlock();
+    }
+  }
+
+  /** Whether some repeats, counted or not, are not in the log. Never blocks. */
+  public boolean hasOpenCounts() {
+    return hasOpenCounts;
+  }
+
+  boolean areCountsDue() {
+    return locked(() -> repeats.isDue(clock.instant()));
+  }
+
+  Set<Integer> tenantsWithRepeats() {
+    return locked(repeats::tenants);
+  }
+
+  /** Ends the files of repeats and returns them, oldest first. */
+  List<JournalFile> endRepeats() throws IOException {
+    List<JournalFile> ended = locked(() -> {
+      repeats.endCurrent();
+      return repeats.all();
+    });
+    for (JournalFile file : ended) {
+      file.finish();
+    }
+    return ended;
+  }
+
+  /** Atomically replaces the oldest files of repeats with their counts, which become the next records. */
+  void replace(List<JournalFile> counted, List<EncryptedRecord> counts) throws IOException {
+    lock.lock();
+    try {
+      if (!counts.isEmpty()) {
+        pendingWrite = writeCount++;
+        Map<Integer, Long> added = new HashMap<>();
+        List<PendingRecord> records = new ArrayList<>(counts.size());
+        for (EncryptedRecord count : counts) {
+          RecordCounter counter = counterOf(count.tenant());
+          records.add(new PendingRecord(count.tenant(), counter.runId,
+              counter.lastNumber + added.merge(count.tenant(), 1L, Long::sum), count.encrypted()));
+        }
+        JournalFile file = JournalFile.createWhole(
+            directory.resolve(String.format("%019d.%019d.journal", nextFileNumber++, counted.getLast().number())),
+            clock.instant(), records);
+        added.forEach((tenant, number) -> counterOf(tenant).lastNumber += number);
+        files.add(file);
+        currentFile = null;
+        bytes += file.bytes();
+      }
+      repeats.forget(counted);
+      replaced.addAll(counted);
+      publishBacklog();
+      publishOpenCounts();
+    } finally {
+      pendingWrite = -1;
+      lock.unlock();
+    }
+  }
+
+  private RecordCounter counterOf(int tenant) {
+    // A clock that was set back must not put this run before one that the log knows.
+    return countersByTenant.computeIfAbsent(tenant,
+        number -> new RecordCounter(Math.max(runId, lastCommittedRunId.applyAsLong(number) + 1)));
+  }
+
   /** Writes all waiting records at once. */
   private void writeQueued() {
     List<PendingAppend> all = new ArrayList<>();
     List<PendingRecord> records = new ArrayList<>();
     long addedBytes = 0;
     for (PendingAppend each; (each = queue.poll()) != null;) {
-      // A clock that was set back must not put this run before one that the log knows.
-      RecordCounter counter = countersByTenant.computeIfAbsent(each.tenant,
-          number -> new RecordCounter(Math.max(runId, lastCommittedRunId.applyAsLong(number) + 1)));
+      RecordCounter counter = counterOf(each.tenant);
       PendingRecord record = new PendingRecord(each.tenant, counter.runId, counter.lastNumber + 1, each.encrypted);
       if (bytes + addedBytes + JournalFile.size(record) > each.limit) {
         each.refusal = "it is full with " + bytes + " bytes not yet committed to the log";
@@ -238,16 +331,17 @@ public final class Journal implements AutoCloseable {
 
   /** Ends the current file and returns all files, oldest first. */
   List<JournalFile> rollOver() throws IOException {
-    List<JournalFile> all;
-    lock.lock();
-    try {
+    List<JournalFile> obsolete = locked(() -> List.copyOf(replaced));
+    List<JournalFile> all = locked(() -> {
       currentFile = null;
-      all = List.copyOf(files);
-    } finally {
-      lock.unlock();
-    }
+      return List.copyOf(files);
+    });
     for (JournalFile file : all) {
       file.finish();
+    }
+    if (!obsolete.isEmpty()) {
+      repeats.delete(obsolete);
+      var _ = locked(() -> replaced.removeAll(obsolete));
     }
     return all;
   }
@@ -260,6 +354,9 @@ public final class Journal implements AutoCloseable {
       files.remove(file);
       bytes -= file.bytes();
       publishBacklog();
+      if (file.lastReplaced() >= 0) {
+        publishOpenCounts();
+      }
     } finally {
       lock.unlock();
     }
@@ -283,7 +380,11 @@ public final class Journal implements AutoCloseable {
     pending = new Pending(bytes, oldest == null ? null : oldest.pendingSince());
   }
 
-  /** Never blocks. */
+  private void publishOpenCounts() {
+    hasOpenCounts = !repeats.all().isEmpty() || files.stream().anyMatch(file -> file.lastReplaced() >= 0);
+  }
+
+  /** Leaves out the repeats that are not counted yet. Never blocks. */
   public Backlog backlog() {
     Pending now = pending;
     return now.since == null ? Backlog.NONE : new Backlog(now.bytes, age(now.since));
@@ -316,9 +417,13 @@ public final class Journal implements AutoCloseable {
   }
 
   private List<JournalFile> allFiles() {
+    return locked(() -> Stream.concat(files.stream(), repeats.all().stream()).toList());
+  }
+
+  private <T> T locked(Supplier<T> action) {
     lock.lock();
     try {
-      return List.copyOf(files);
+      return action.get();
     } finally {
       lock.unlock();
     }
@@ -328,6 +433,7 @@ public final class Journal implements AutoCloseable {
   @Override
   public void close() throws IOException {
     syncTask.stop();
+    endRepeats();
     rollOver();
   }
 }

@@ -3,14 +3,20 @@ package io.spike.nexus.journal;
 import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +30,11 @@ public final class JournalDrain {
   /** Peer tasks start with a type byte; those about key material use the low numbers. */
   private static final byte[] DRAIN_REQUEST = {64};
   private static final byte[] FLUSH_REQUEST = {65};
+  private static final byte[] COUNTS_REQUEST = {66};
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  /** So that a node that hangs does not delay every query. */
+  private static final Duration SILENT_NODE_TIMEOUT = Duration.ofMillis(250);
   private static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(30);
   /** Outlasts the removal, and ends by itself if the removal fails. */
   public static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
@@ -33,6 +42,18 @@ public final class JournalDrain {
   private final EventStore store;
   private final RaftNode raft;
   private final JournalTask task;
+  private final Set<String> lastSilent = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The result of {@link #closeCounts}.
+   *
+   * @param sequence the log has the counts up to this entry
+   * @param silentNodes the members that may still have open counts
+   */
+  public record ClosedCounts(long sequence, List<String> silentNodes) {
+
+    public static final ClosedCounts NONE = new ClosedCounts(0, List.of());
+  }
 
   public JournalDrain(EventStore store, RaftNode raft, JournalTask task) {
     this.store = store;
@@ -90,6 +111,34 @@ public final class JournalDrain {
     return failed;
   }
 
+  /** Makes all members commit their open counts of repeated reads. It writes nothing if there are none. */
+  public ClosedCounts closeCounts() {
+    Cluster cluster = store.state().cluster();
+    if (cluster == null || cluster.featureLevel() < FeatureLevel.COUNTED_REPEATS) {
+      return ClosedCounts.NONE;
+    }
+    Instant start = Instant.now();
+    String self = raft.status().self();
+    Map<String, CompletableFuture<byte[]>> peers = new TreeMap<>();
+    raft.members().stream().filter(node -> !node.equals(self))
+        .forEach(node -> peers.put(node, raft.runTask(node, COUNTS_REQUEST.clone(), TIMEOUT)));
+    LongAccumulator sequence = new LongAccumulator(Math::max, 0);
+    List<String> silent = new ArrayList<>();
+    if (!tryFlush(self, () -> sequence.accumulate(task.closeCounts(start.plus(TIMEOUT))))) {
+      silent.add(self);
+    }
+    peers.forEach((node, response) -> {
+      // A late response counts too, or a slow node would never get the full time again.
+      var _ = response.thenRun(() -> lastSilent.remove(node));
+      Instant deadline = start.plus(lastSilent.contains(node) ? SILENT_NODE_TIMEOUT : TIMEOUT);
+      if (!tryFlush(node, () -> sequence.accumulate(ByteBuffer.wrap(Await.on(response, deadline)).getLong()))) {
+        lastSilent.add(node);
+        silent.add(node);
+      }
+    });
+    return new ClosedCounts(sequence.get(), silent);
+  }
+
   private interface Flush {
     void run() throws Exception;
   }
@@ -108,12 +157,16 @@ public final class JournalDrain {
   }
 
   public static boolean isDrainRequest(byte[] peerTask) {
-    return Arrays.equals(peerTask, DRAIN_REQUEST) || Arrays.equals(peerTask, FLUSH_REQUEST);
+    return Arrays.equals(peerTask, DRAIN_REQUEST) || Arrays.equals(peerTask, FLUSH_REQUEST)
+        || Arrays.equals(peerTask, COUNTS_REQUEST);
   }
 
   /** Handles a peer's request to drain or flush this node. */
   public byte[] handleDrainRequest(byte[] peerTask) {
     try {
+      if (Arrays.equals(peerTask, COUNTS_REQUEST)) {
+        return ByteBuffer.allocate(8).putLong(task.closeCounts(Instant.now().plus(TIMEOUT))).array();
+      }
       if (Arrays.equals(peerTask, FLUSH_REQUEST)) {
         task.flushNow(Instant.now().plus(TIMEOUT));
       } else {

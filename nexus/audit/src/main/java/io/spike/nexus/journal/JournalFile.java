@@ -6,6 +6,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalFile {
 
+  static final String TEMPORARY_NAME = "counts.tmp";
   private static final int FRAME_HEADER_BYTES = 4 + 4;
   private static final int RECORD_HEADER_BYTES = 4 + 8 + 8;
 
@@ -50,6 +52,23 @@ final class JournalFile {
     return new JournalFile(path, now, new RandomAccessFile(path.toFile(), "rw"), 0);
   }
 
+  /** Creates a file that a killed process leaves with all these records, or not at all. */
+  static JournalFile createWhole(Path path, Instant now, List<PendingRecord> records) throws IOException {
+    Path temporary = path.resolveSibling(TEMPORARY_NAME);
+    RandomAccessFile out = new RandomAccessFile(temporary.toFile(), "rw");
+    try {
+      out.setLength(0);
+      JournalFile file = new JournalFile(path, now, out, 0);
+      file.append(records);
+      Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+      return file;
+    } catch (IOException e) {
+      out.close();
+      Files.deleteIfExists(temporary);
+      throw e;
+    }
+  }
+
   /** Opens a file left by an earlier start. */
   static JournalFile openExisting(Path path) throws IOException {
     return new JournalFile(path, Files.getLastModifiedTime(path).toInstant(), null, Files.size(path));
@@ -58,6 +77,20 @@ final class JournalFile {
   /** When the file was created; for a file from an earlier process start, when it was last written. */
   Instant pendingSince() {
     return pendingSince;
+  }
+
+  long number() {
+    return Long.parseLong(nameFields()[0]);
+  }
+
+  /** The number of the last of the {@link RepeatFiles} whose counts it has; -1 if it has none. */
+  long lastReplaced() {
+    String[] fields = nameFields();
+    return fields.length == 3 ? Long.parseLong(fields[1]) : -1;
+  }
+
+  private String[] nameFields() {
+    return String.valueOf(path.getFileName()).split("\\.", -1);
   }
 
   long bytes() {
@@ -134,6 +167,12 @@ final class JournalFile {
       unsynced = true;
       throw e;
     }
+  }
+
+  /** Flushes a file of an earlier start, and its name, to disk. */
+  void force() throws IOException {
+    FileTrees.force(path);
+    FileTrees.force(Objects.requireNonNull(path.getParent()));
   }
 
   /** Flushes and ends the file; nothing can be appended afterwards. */

@@ -10,8 +10,10 @@ import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AccessRecordProgress;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +45,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves audit records from the journal, this node's on-disk write-ahead buffer, into the replicated log: within a
- * second of their arrival, when the node closes, and after a crash as soon as the node is unsealed. The log tracks
+ * second of their arrival, when the node closes, and after a crash as soon as the node is unsealed. Repeated reads wait
+ * until their counts are due or requested. The log tracks
  * which records it has, so this task keeps no state and need not know the outcome of an attempt. Runs from construction
  * to {@link #close()}.
  *
@@ -74,6 +78,8 @@ public final class JournalTask implements AutoCloseable {
   private final ReentrantLock submitLock = new ReentrantLock();
   private final RunningTask running;
   private volatile long drainingUntil = System.nanoTime();
+  /** The log has this process's committed counts up to this entry. */
+  private volatile long countsSequence;
   /** Null once it has succeeded. Guarded by {@link #submitLock}. */
   private @Nullable Preparation preparation;
 
@@ -105,27 +111,76 @@ public final class JournalTask implements AutoCloseable {
     this.modes = modes;
     this.self = new Caller(self, "this node answered", "");
     // One second's records take about 0.1 s of CPU; on a virtual thread that would delay requests.
-    this.running = PeriodicTask.every("journal", FLUSH_INTERVAL, () -> flush(() -> clock.instant().plus(FLUSH_TIMEOUT)))
+    this.running = PeriodicTask
+        .every("journal", FLUSH_INTERVAL, () -> flush(false, () -> clock.instant().plus(FLUSH_TIMEOUT)))
         // Also below the floor, where removing a member waits for its records.
         .onlyWhen(store.sealManager()::isUnsealed).onPlatformThread().start();
   }
 
   /** Returns the tenants whose records must wait for their keys. */
-  private Set<Integer> flush(Supplier<Instant> deadline) throws Exception {
+  private Set<Integer> flush(boolean closesCounts, Supplier<Instant> deadline) throws Exception {
     submitLock.lockInterruptibly();
     try {
       if (preparation != null) {
         preparation.run(this, deadline.get());
         preparation = null;
       }
-      Set<Integer> blockedTenants = new HashSet<>();
-      for (JournalFile file : journal.rollOver()) {
-        flush(file, blockedTenants, deadline);
+      Set<Integer> repeating = journal.tenantsWithRepeats();
+      repeating.forEach(store.accessRecords()::endBatch);
+      if (closesCounts || journal.areCountsDue() || !repeating.stream().allMatch(this::countsRepeats)) {
+        try {
+          countRepeats();
+        } catch (IOException e) {
+          // On a full disk, this frees the space for the next attempt.
+          var _ = flushFiles(deadline);
+          throw e;
+        }
       }
-      return blockedTenants;
+      return flushFiles(deadline);
     } finally {
       submitLock.unlock();
     }
+  }
+
+  private Set<Integer> flushFiles(Supplier<Instant> deadline) throws Exception {
+    Set<Integer> blockedTenants = new HashSet<>();
+    for (JournalFile file : journal.rollOver()) {
+      flush(file, blockedTenants, deadline);
+    }
+    return blockedTenants;
+  }
+
+  /** Whether a tenant's repeated reads may wait for a count. A cluster that is frozen for a move may stop at any time. */
+  boolean countsRepeats(int tenant) {
+    LogState state = store.state();
+    return state.requireCluster().featureLevel() >= FeatureLevel.COUNTED_REPEATS && !state.isFrozen()
+        && modes.of(tenant) == RecordingMode.FOLDED && !isDraining();
+  }
+
+  private void countRepeats() throws IOException, Failure {
+    Iterator<JournalFile> files = journal.endRepeats().iterator();
+    while (files.hasNext()) {
+      RepeatCounter counter = new RepeatCounter(store.accessRecords());
+      List<JournalFile> counted = new ArrayList<>();
+      while (files.hasNext() && !counter.isFull()) {
+        JournalFile file = files.next();
+        List<PendingRecord> repeats = file.read();
+        repeats.forEach(counter::add);
+        reportDamage(file, repeats.size());
+        counted.add(file);
+      }
+      journal.replace(counted, counter.finish());
+      // Only the newest counts may be missing from the disk after a machine crash.
+      var _ = journal.rollOver();
+    }
+  }
+
+  /** Commits the open counts, if there are any, and returns an entry up to which the log has them. */
+  long closeCounts(Instant deadline) throws Exception {
+    if (journal.hasOpenCounts()) {
+      flushNow(deadline);
+    }
+    return countsSequence;
   }
 
   /** Submits all pending records now, except those of sealed tenants, which every node reports as a gap. */
@@ -138,7 +193,7 @@ public final class JournalTask implements AutoCloseable {
       throw new TimeoutException("an earlier flush of the journal has not finished");
     }
     try {
-      if (flush(() -> deadline).stream().anyMatch(tenant -> stateOf(tenant) != Tenant.State.SEALED)) {
+      if (flush(true, () -> deadline).stream().anyMatch(tenant -> stateOf(tenant) != Tenant.State.SEALED)) {
         throw new SealedException("this node lacks the keys of a tenant that has pending records");
       }
     } finally {
@@ -154,7 +209,7 @@ public final class JournalTask implements AutoCloseable {
   /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
   void drain(Duration period, Instant deadline) throws Exception {
     drainingUntil = System.nanoTime() + period.toNanos();
-    if (!flush(() -> deadline).isEmpty()) {
+    if (!flush(true, () -> deadline).isEmpty()) {
       throw new IOException("some records belong to a tenant whose keys are unavailable");
     }
   }
@@ -191,15 +246,22 @@ public final class JournalTask implements AutoCloseable {
     if (!pending.isEmpty() && pending.size() == all.size()) {
       return;
     }
-    // Both deleting and rewriting the file discard its unreadable tail.
-    if (file.unreadableBytes() > 0) {
-      reportLoss("what " + file.unreadableBytes() + " damaged bytes of a file held, behind " + all.size() + " records",
-          "the file is torn or damaged");
+    if (file.lastReplaced() >= 0) {
+      countsSequence = store.state().sequence();
     }
+    reportDamage(file, all.size());
     if (pending.isEmpty()) {
       journal.remove(file);
     } else {
       journal.retain(file, pending);
+    }
+  }
+
+  /** Call before a file is deleted or rewritten, which discards its unreadable tail. */
+  private void reportDamage(JournalFile file, int records) throws Failure {
+    if (file.unreadableBytes() > 0) {
+      reportLoss("what " + file.unreadableBytes() + " damaged bytes of a file held, behind " + records + " records",
+          "the file is torn or damaged");
     }
   }
 
@@ -388,7 +450,7 @@ public final class JournalTask implements AutoCloseable {
     }
     Instant deadline = clock.instant().plus(CLOSE_TIMEOUT);
     try {
-      flush(() -> deadline);
+      flush(true, () -> deadline);
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {

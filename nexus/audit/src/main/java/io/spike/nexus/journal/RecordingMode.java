@@ -8,8 +8,8 @@ import java.util.Locale;
 /** How a tenant's access records (the audit records of allowed requests) are written to the replicated log. */
 public enum RecordingMode {
   /**
-   * One record per response, but beyond ten identical ones in about a second, the rest become one record with a count
-   * and the first and last time.
+   * The repeats of a read become one record with a count and the first and last time, at least every ten minutes. So do
+   * other identical requests beyond ten in about a second.
    */
   FOLDED,
   /** One record per response. */

@@ -9,6 +9,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Mutation;
@@ -97,6 +98,19 @@ public final class TenantLifecycle {
         List.of(mutation(number, name, store.tenants().describe(tenantRecord(state, number)), allowed)));
   }
 
+  public Result<Tenant> getSystemTenant(Call call) throws Exception {
+    return reader.read(call, view -> Objects.requireNonNull(view.state().tenants().get(SYSTEM)));
+  }
+
+  /** Sets {@link TenantSetting#RECORDING}, the only setting of the system tenant. */
+  public Result<Tenant> setSystemRecording(Call call, int mode) throws Exception {
+    reader.catchUp(call.deadline());
+    writer.awaitFeatureLevel(FeatureLevel.COUNTED_REPEATS, call.deadline());
+    LogPosition position = commit(call, List.of(
+        Mutation.of("", new TenantEvent.TenantChanged(SYSTEM, TenantSettings.of(TenantSetting.RECORDING, mode)))));
+    return new Result<>(Objects.requireNonNull(store.state().tenants().get(SYSTEM)), position);
+  }
+
   /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */
   public Result<TenantView> setClosedToOperators(Call call, String name, boolean closed) throws Exception {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
@@ -177,12 +191,17 @@ public final class TenantLifecycle {
   }
 
   private Result<TenantView> write(Call call, String name, List<Mutation> mutations) throws Exception {
+    LogPosition position = commit(call, mutations);
+    return new Result<>(view(store.state(), name), position);
+  }
+
+  private LogPosition commit(Call call, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
         view -> new LogWriter.Authorized(SYSTEM, call.permissions().authorize(view)));
     call.audit().setRecordedByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
     Await.on(store.log().await(last), call.deadline());
-    return new Result<>(view(store.state(), name), new LogPosition(accepted.clusterEpoch(), last));
+    return new LogPosition(accepted.clusterEpoch(), last);
   }
 
   private TenantView view(LogState state, String name) throws Failure {

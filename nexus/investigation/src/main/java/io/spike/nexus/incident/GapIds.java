@@ -10,7 +10,7 @@ final class GapIds {
 
   /** Their messages name the time of one event. */
   private static final Set<String> EVENTS = Set.of(AuditGap.TENANT_ERASED, AuditGap.RECORDS_MISSING,
-      AuditGap.BACKUP_RESTORED, AuditGap.TENANT_MOVED, GapSearch.NODE_UNREACHABLE, GapSearch.RECORDS_PENDING,
+      AuditGap.BACKUP_RESTORED, AuditGap.TENANT_MOVED, AuditGap.NODE_UNREACHABLE, AuditGap.RECORDS_PENDING,
       GapSearch.ACCOUNT_UNKNOWN);
 
   /** These last as long as a setting does. */

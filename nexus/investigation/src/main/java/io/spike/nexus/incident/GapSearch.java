@@ -25,8 +25,6 @@ import java.util.stream.Collectors;
 /** Finds what a scan could not see. Each gap becomes an item, so that it is never taken for safety. Not thread-safe. */
 final class GapSearch {
 
-  static final String RECORDS_PENDING = "records_pending";
-  static final String NODE_UNREACHABLE = "node_unreachable";
   static final String KUBERNETES_READERS = "kubernetes_readers";
   static final String ACCOUNT_UNKNOWN = "account_unknown";
   static final String PROVIDER_UNVERIFIED = "provider_unverified";
@@ -86,10 +84,10 @@ final class GapSearch {
   /** The gap for a node that could not commit its pending records, as the node {@code self} reports it. */
   static AuditGap unflushed(String node, String self) {
     if (node.equals(self)) {
-      return new AuditGap(RECORDS_PENDING, "", "node " + node
+      return new AuditGap(AuditGap.RECORDS_PENDING, "", "node " + node
           + " has not committed its latest audit records yet; try again, and check 'spike status' if this persists");
     }
-    return new AuditGap(NODE_UNREACHABLE, "",
+    return new AuditGap(AuditGap.NODE_UNREACHABLE, "",
         "node " + node + " may hold audit records that are not in the log; bring it back");
   }
 

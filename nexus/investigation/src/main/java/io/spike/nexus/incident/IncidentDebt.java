@@ -62,7 +62,7 @@ public final class IncidentDebt {
 
   /** Returns a page as {@link ExposureReports#find} does. */
   public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
-    // Commands that change a secret also list its readers, and must not wait for every node.
+    // Commands that change a secret also list its readers, and must not make every node flush.
     boolean isAboutSecret = !request.path().isEmpty() && !ExposureReports.isKeyPath(request.path());
     if (isAboutSecret || !request.after().isEmpty()) {
       return findInLog(call, request);

@@ -1,5 +1,6 @@
 package io.spike.nexus.feature;
 
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.AuditRoutes;
 import io.spike.nexus.api.spike.AuditTrailRoutes;
@@ -22,6 +23,7 @@ import io.spike.nexus.inspect.exposure.UnmanagedCopyReport;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.inspect.query.ChangeReport;
 import io.spike.nexus.inspect.query.LogEntryLister;
+import io.spike.nexus.journal.JournalDrain;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.LogProofs;
 import io.spike.nexus.secret.MetadataReader;
@@ -39,9 +41,20 @@ public final class AuditFeature {
   final AuditTrail trail;
   private final NodeContext node;
 
-  public AuditFeature(NodeContext node, AuditIndex index) {
+  public AuditFeature(NodeContext node, AuditIndex index, JournalDrain journals) {
     this.node = node;
-    trail = new AuditTrail(node.store(), index, node.reader(), node.raft()::members);
+    trail = new AuditTrail(node.store(), index, node.reader(), node.raft()::members, journals::closeCounts);
+  }
+
+  /** Makes the requests that take a tenant's keys away commit the open counts of repeated reads first. */
+  public SpikeRoute<?> withOpenCounts(SpikeRoute<?> route) {
+    return List.of(TenantEndpoints.SEAL_TENANT, TenantEndpoints.ERASE_TENANT)
+        .contains(route.endpoint()) ? afterCommit(route) : route;
+  }
+
+  private <Q> SpikeRoute<Q> afterCommit(SpikeRoute<Q> route) {
+    return new SpikeRoute<>(route.endpoint(),
+        route.route().precededBy((call, _) -> trail.commitOpenCounts(call.deadline())));
   }
 
   /** See {@link IncidentServices}. The caller closes the result. */
@@ -60,7 +73,8 @@ public final class AuditFeature {
     EventStore store = node.store();
     LogReader reader = node.reader();
     List<SpikeRoute<?>> routes = new ArrayList<>();
-    routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader, node.checkpoints())));
+    routes.addAll(
+        AuditRoutes.of(new LogEntryLister(store, reader), trail, new LogProofs(store, reader, node.checkpoints())));
     routes.addAll(
         AuditTrailRoutes.of(trail, rules.callers(), incidents.debt,
             new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,

@@ -41,7 +41,7 @@ public final class TenantFeature {
     lifecycle = new TenantLifecycle(node.store(), node.tenants(), node.reader(), node.writer());
   }
 
-  public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, AuthFeature auth,
+  public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, AuthFeature auth, AuditFeature audit,
       OperatorGrants grants,
       ScopeUsageTask scopeUsage, SvidSource identity) {
     EventStore store = node.store();
@@ -57,7 +57,8 @@ public final class TenantFeature {
         new ManagedKeyWarnings(store, secrets.metadata, ValuesJson::differingNames), node.clock()),
         new TenantExport(store, reader, node.checkpoints(), manualItems, Codecs.of(AuditHistory.class)::encode),
         new TenantImport(store, reader, writer, lifecycle, manualItems, ValuesJson::areValues,
-            trustDomain -> identity.current().bundles().containsKey(trustDomain))));
+            trustDomain -> identity.current().bundles().containsKey(trustDomain)),
+        audit.trail));
     return routes;
   }
 }

@@ -38,13 +38,6 @@ final class AuditKind implements ObjectKind {
   }
 
   @Override
-  public Values validate(Values desired) throws CommandException {
-    if (tenantOf(desired).isEmpty() && !desired.text(RECORDING).equals(DEFAULT_MODE))
-      throw CommandException.usage("the system tenant has no recording mode; name a tenant, or omit the field.");
-    return desired;
-  }
-
-  @Override
   public List<StoredObject> read(Cluster cluster, String tenant) throws CommandException {
     if (cluster.isPilot())
       throw new CommandException(ExitCode.DENIED, "only a superuser manages it; leave it out of a pilot's files.");
@@ -54,7 +47,7 @@ final class AuditKind implements ObjectKind {
         ACCESS_DAYS, Objects.requireNonNullElse(retention.answers(), 0L),
         DENIAL_DAYS, Objects.requireNonNullElse(retention.denials(), 0L),
         KEEP_SUMMARY, Boolean.TRUE.equals(retention.keepSummary()),
-        RECORDING, tenant.isEmpty() ? DEFAULT_MODE : audit.recording(tenant, ""))),
+        RECORDING, audit.recording(tenant, ""))),
         "audit settings are never pruned"));
   }
 

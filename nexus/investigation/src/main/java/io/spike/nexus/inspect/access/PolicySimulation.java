@@ -60,7 +60,7 @@ public final class PolicySimulation {
 
   /** Returns a page of the effects that {@code change} would have had since the given time. */
   public Result<SimulateAnswer> run(Call call, Change change, Instant since, String after) throws Exception {
-    return trail.run(call, (indexReader, view) -> {
+    return trail.runWithOpenCounts(call, after, (indexReader, view) -> {
       AuditFilter filter = AuditFilter.ALL.inTenant(trail.visibleTenant(call, null)).since(AuditTrail.nanos(since));
       String tenant = call.principal().scope().map(Scope::tenant).orElse("");
       int number = store.tenants().number(tenant).orElseThrow(() -> Failure.notFound("there is no such tenant"));

@@ -40,7 +40,7 @@ public final class UnusedItemReport {
   }
 
   public Result<UnusedAnswer> find(Call call, UnusedRequest request) throws Exception {
-    return trail.run(call, (indexReader, view) -> {
+    return trail.runWithOpenCounts(call, request.after(), (indexReader, view) -> {
       Integer visibleTenant = trail.visibleTenant(call, null);
       AuditFilter uses = AuditFilter.SUCCESSFUL.inTenant(visibleTenant).since(AuditTrail.nanos(request.since()));
       String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");

@@ -80,6 +80,7 @@ final class ExposurePage {
   private final AccessEvaluator possibleAccess;
   private final @Nullable Integer tenant;
   private final IndexReader indexReader;
+  private boolean hasCutReads;
   private final ValueExposureCheck exposure;
   private final SecretLookup secrets;
   private final AllowingPolicyFinder policyFinder;
@@ -120,6 +121,9 @@ final class ExposurePage {
         .filter(use -> tenant == null || use.newestRecord().tenant() == tenant)
         .filter(this::isByRequestedActor)
         .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
+    hasCutReads = byPath.values().stream().flatMap(List::stream).anyMatch(
+        use -> use.newestRecord().isRead() && use.keptUntil() == 0
+            && range.cuts(use.firstTime(), use.newestRecord().position().time()));
     List<SecretUse> all = new ArrayList<>();
     byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
     return new Uses(byPath, all, trail.encodeCursor(uses.next()));
@@ -174,7 +178,8 @@ final class ExposurePage {
       UnknownIdentity.findGapForLogin(store, indexReader, tenant, request.login()).ifPresent(gaps::add);
     }
     return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies(),
-        copies.settingMatches(uses));
+        copies.settingMatches(uses))
+        .with(uses, next, gaps, List.of(), hasCutReads ? List.of(AuditTrail.CUT_COUNT_NOTE) : List.of());
   }
 
   /** Unlike the reports' own conditions, it adds no gap: a match on a setting must not make a result incomplete. */

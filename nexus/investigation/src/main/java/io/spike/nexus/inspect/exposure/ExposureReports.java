@@ -44,8 +44,13 @@ public final class ExposureReports {
     if (!request.path().isEmpty()) {
       call.permissions().requireWithinScope(request.path());
     }
-    return sources.trail().run(call, (indexReader, view) -> page(call.principal(),
-        sources.trail().visibleTenant(call, null), request, indexReader, view));
+    AuditTrail trail = sources.trail();
+    AuditTrail.Query<SecretUsesAnswer> query = (indexReader, view) -> page(call.principal(),
+        trail.visibleTenant(call, null), request, indexReader, view);
+    // The other reports have flushed all journals by now.
+    return request.path().isEmpty() || isKeyPath(request.path()) || request.withoutOpenCounts()
+        ? trail.run(call, query)
+        : trail.runWithOpenCounts(call, request.after(), query);
   }
 
   /**

@@ -48,13 +48,17 @@ public final class RotationHolderReport {
   }
 
   public Result<RotationHoldersResponse> find(Call call, String path) throws Exception {
-    return trail.run(call, (indexReader, view) -> {
+    AuditTrail.Query<SecretState> lookup = (_, view) -> {
       if (!call.permissions().allows(Operation.SECRET_METADATA, path, view.state())) {
         throw call.permissions().explainedDenial("this also needs the permission to read the secret's metadata");
       }
       TenantPath at = TenantPath.parse(path);
+      return metadata.latest().secret(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound), at.path());
+    };
+    AuditTrail.Query<RotationHoldersResponse> query = (indexReader, view) -> {
+      SecretState secret = lookup.execute(indexReader, view);
+      TenantPath at = TenantPath.parse(path);
       int tenant = view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound);
-      SecretState secret = metadata.latest().secret(tenant, at.path());
       if (!secret.hasUnsettledRotation()) {
         return new RotationHoldersResponse(List.of(), false, null);
       }
@@ -80,7 +84,10 @@ public final class RotationHolderReport {
             .since(credentials.stored().rotatedAt()), indexReader).isEmpty();
       }
       return new RotationHoldersResponse(holders, isIncomplete, null);
-    });
+    };
+    return trail.run(call, lookup).value().hasUnsettledRotation()
+        ? trail.runWithOpenCounts(call, "", query)
+        : trail.run(call, query);
   }
 
   /** By full path, for the rule's secret and those with derived keys. */

@@ -103,10 +103,21 @@ public final class AuditCoverage {
     gaps.addAll(historyGaps(
         filter.until() == 0
             ? filter
-            : filter.until(Math.min(filter.until(), Long.MAX_VALUE - JOURNAL_DELAY_NANOS) + JOURNAL_DELAY_NANOS),
+            : filter
+                .until(Math.min(filter.lastTimeLimit(), Long.MAX_VALUE - JOURNAL_DELAY_NANOS) + JOURNAL_DELAY_NANOS),
         indexReader));
+    gaps.addAll(silentNodeGaps(indexReader.nodesWithOpenCounts(filter)));
     indexReader.archiveFailure().ifPresent(cause -> gaps.add(archiveGap(filter, cause)));
     return gaps;
+  }
+
+  /** One gap for all nodes that did not commit their open counts; empty for none. */
+  static List<AuditGap> silentNodeGaps(List<String> nodes) {
+    return nodes.isEmpty()
+        ? List.of()
+        : List.of(new AuditGap(AuditGap.NODE_UNREACHABLE, "", "up to ten minutes of repeated reads on "
+            + String.join(", ", nodes)
+            + " may not be counted yet; retry when 'spike status' shows all nodes as ready"));
   }
 
   /** The cause names the archive's location, which is not for a tenant's users. */
@@ -279,6 +290,10 @@ public final class AuditCoverage {
     long reported = lostJournal.position().sequence();
     if (tenant.firstSequence() > reported) {
       return false;
+    }
+    if (tenant.number() == SYSTEM) {
+      // A sealed node cannot commit its records, even in strict mode.
+      return true;
     }
     PastSetting mode = PastSetting.of(tenant, TenantSetting.RECORDING, reported, store.log()::requireEntry);
     return mode.value() != RecordingMode.STRICT.ordinal()

@@ -15,6 +15,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.journal.JournalDrain.ClosedCounts;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.ReadView;
@@ -65,14 +66,28 @@ public final class AuditTrail {
   /** How long a query waits for a lagging index. */
   private static final int INDEX_WAIT_SECONDS = 2;
 
+  /** For a result with reads that are only known to lie between two times. */
+  public static final String CUT_COUNT_NOTE = "some repeated reads are recorded only with their first and last time, "
+      + "and the time range begins or ends between those; all of them are counted";
+  private static final String GROUPED_COUNT_NOTE = "some repeated reads are recorded only with their first and last "
+      + "time, which are in different groups; all of them are counted at the last";
+  private static final String REQUEST_ID_NOTE = "repeated reads that share a record keep only the first request ID; "
+      + "search by --path and --actor, or in the audit stream";
+
   private final EventStore store;
   private final AuditIndex index;
   private final LogReader reader;
   private final Supplier<Collection<String>> members;
+  private final Supplier<ClosedCounts> closeCounts;
   private final AuditCoverage coverage;
 
-  /** {@code members} supplies the names of the cluster's nodes. */
-  public AuditTrail(EventStore store, AuditIndex index, LogReader reader, Supplier<Collection<String>> members) {
+  /**
+   * @param members supplies the names of the cluster's nodes
+   * @param closeCounts makes them commit their open counts of repeated reads
+   */
+  public AuditTrail(EventStore store, AuditIndex index, LogReader reader, Supplier<Collection<String>> members,
+      Supplier<ClosedCounts> closeCounts) {
+    this.closeCounts = closeCounts;
     this.members = members;
     this.coverage = new AuditCoverage(store);
     this.store = store;
@@ -92,6 +107,33 @@ public final class AuditTrail {
           + " and outside 'spike audit replay'");
     }
     return runAsOf(call, query);
+  }
+
+  /**
+   * Like {@code run}, for an investigation that depends on how often or when secrets were read. It involves every node and
+   * ends all counts, so everyday requests must not use it. The {@linkplain #gaps gaps} name the nodes that did not respond.
+   *
+   * @param after the page's cursor; only the first page commits the counts
+   */
+  public <T> Result<T> runWithOpenCounts(Call call, String after, Query<T> query) throws Exception {
+    List<String> silentNodes = after.isEmpty() ? awaitOpenCounts(call.deadline()) : List.of();
+    return run(call, (indexReader, view) -> {
+      indexReader.setSilentNodes(silentNodes);
+      return query.execute(indexReader, view);
+    });
+  }
+
+  /** Brings all nodes' open counts of repeated reads into this node's log, and returns a gap if some did not respond. */
+  public List<AuditGap> commitOpenCounts(Instant deadline) throws Exception {
+    return AuditCoverage.silentNodeGaps(awaitOpenCounts(deadline));
+  }
+
+  private List<String> awaitOpenCounts(Instant deadline) throws Exception {
+    ClosedCounts closed = closeCounts.get();
+    if (closed.sequence() > store.state().sequence()) {
+      reader.catchUpNow(deadline);
+    }
+    return closed.silentNodes();
   }
 
   /** Like {@code run}, for queries that take their time-dependent part from the view. */
@@ -163,7 +205,7 @@ public final class AuditTrail {
 
   /** Returns a page of matching records, or their count. */
   public Result<AuditPage> query(Call call, AuditQuery query, KnownCallers callers) throws Exception {
-    return run(call, (indexReader, view) -> {
+    Query<AuditPage> search = (indexReader, view) -> {
       ActorFilter actor = ActorFilter.of(query.actor(), callers, call.principal(), view, indexReader);
       AuditFilter filter = actor.applyTo(filter(visibleTenant(call, query.tenant()), query));
       requireKnownNode(query.node(), indexReader);
@@ -173,8 +215,12 @@ public final class AuditTrail {
           ? page(indexReader, filter, isHidden, query, view.state())
           : count(indexReader, filter, isHidden, query);
       return new AuditPage(page.records(), page.groups(), page.next(), page.first(), page.last(), null,
-          actor.withGaps(page.gaps()), page.login());
-    });
+          actor.withGaps(page.gaps()), page.login(), page.notes());
+    };
+    // Open counts go into new entries. A filtered export, which queries old ones every second, must leave them open.
+    boolean needsOpenCounts = filter(null, query).maySelectCounts()
+        && (query.to() == 0 || query.to() > reader.read(call, view -> view.state().sequence()).value());
+    return needsOpenCounts ? runWithOpenCounts(call, query.after(), search) : run(call, search);
   }
 
   private void requireKnownNode(String node, IndexReader indexReader) throws Failure {
@@ -218,15 +264,27 @@ public final class AuditTrail {
       AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
+    Set<String> notes = new TreeSet<>();
     IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_SCANNED_RECORDS, record -> {
       if (!isHidden.test(record.access())) {
         records.add(toAuditRecord(record));
+        noteIfCut(filter, record.access(), notes);
       }
       return records.size() < limit;
     });
+    if (records.isEmpty() && last == null && query.after().isEmpty() && !filter.request().isEmpty()
+        && filter.maySelectCounts()) {
+      notes.add(REQUEST_ID_NOTE);
+    }
     return new AuditPage(records, List.of(), encodeCursor(last), firstSequence(filter, state),
         lastSequence(filter, state), null,
-        gaps(filter, indexReader), query.login());
+        gaps(filter, indexReader), query.login(), List.copyOf(notes));
+  }
+
+  private static void noteIfCut(AuditFilter filter, AccessRecord access, Set<String> notes) {
+    if (access.isCountable() && filter.cuts(access.time(), access.lastTime())) {
+      notes.add(CUT_COUNT_NOTE);
+    }
   }
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
@@ -247,18 +305,26 @@ public final class AuditTrail {
   private AuditPage count(IndexReader indexReader, AuditFilter filter, Predicate<AccessRecord> isHidden,
       AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
+    Set<String> notes = new TreeSet<>();
     IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_COUNTED_RECORDS, record -> {
       if (!isHidden.test(record.access())) {
-        counts.merge(groupKey(query.groupBy(), record), (long) record.access().count(), Long::sum);
+        AccessRecord access = record.access();
+        String group = groupKey(query.groupBy(), record, access.lastTime());
+        counts.merge(group, (long) access.count(), Long::sum);
+        noteIfCut(filter, access, notes);
+        if (access.count() > 1 && access.isCountable()
+            && !group.equals(groupKey(query.groupBy(), record, access.time()))) {
+          notes.add(GROUPED_COUNT_NOTE);
+        }
       }
       return true;
     });
     return new AuditPage(List.of(),
         counts.entrySet().stream().map(each -> new AuditPage.Group(each.getKey(), each.getValue())).toList(),
-        encodeCursor(last), 0, 0, null, gaps(filter, indexReader), query.login());
+        encodeCursor(last), 0, 0, null, gaps(filter, indexReader), query.login(), List.copyOf(notes));
   }
 
-  private String groupKey(String groupBy, IndexedRecord record) {
+  private String groupKey(String groupBy, IndexedRecord record, long time) {
     AccessRecord access = record.access();
     return switch (groupBy) {
       case "actor" -> access.actor();
@@ -269,14 +335,14 @@ public final class AuditTrail {
       case "outcome" -> access.outcome().isEmpty() ? AuditFilter.DONE : access.outcome();
       case "policy" -> access.policy();
       case "node" -> record.node();
-      case "day" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02".length());
-      case "hour" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
-      case "minute" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
+      case "day" -> Clocks.instant(time).toString().substring(0, "2026-01-02".length());
+      case "hour" -> Clocks.instant(time).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
+      case "minute" -> Clocks.instant(time).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
       default -> AuditQuery.ALL;
     };
   }
 
-  /** When a secret's values were last read; empty if never, or if the index lags or is unreadable. */
+  /** When a secret's values were last read, without open counts; empty if never, or if the index lags or is unreadable. */
   public Optional<Instant> lastReadTime(String path) {
     if (!isCaughtUp()) {
       return Optional.empty();

@@ -168,7 +168,8 @@ final class EntryDescriber {
   private static LogEntry.Access access(long number, AccessRecord record) {
     return new LogEntry.Access(number, Clocks.instant(record.time()), record.actor(), record.operation(),
         record.path(), record.policy(), record.address(), record.request(), record.outcome(),
-        record.version(), record.count(), record.presenter(), record.login(), Clocks.instantOrNull(record.keptUntil()));
+        record.version(), record.count(), record.presenter(), record.login(), Clocks.instantOrNull(record.keptUntil()),
+        record.count() > 1 ? Clocks.instant(record.lastTime()) : null);
   }
 
   private static String hex(BlindedName name) {

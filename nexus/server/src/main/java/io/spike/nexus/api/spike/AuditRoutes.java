@@ -2,6 +2,7 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
+import io.spike.api.AuditGap;
 import io.spike.api.ConsistencyRequest;
 import io.spike.api.Limits;
 import io.spike.api.LogAnswer;
@@ -10,6 +11,7 @@ import io.spike.api.SpanRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.inspect.query.LogEntryLister;
 import io.spike.nexus.proof.LogProofs;
 import java.util.List;
@@ -23,9 +25,9 @@ public final class AuditRoutes {
 
   private AuditRoutes() {}
 
-  public static List<SpikeRoute<?>> of(LogEntryLister entries, LogProofs proofs) {
+  public static List<SpikeRoute<?>> of(LogEntryLister entries, AuditTrail trail, LogProofs proofs) {
     return List.of(
-        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request))
+        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, trail, call, request))
             .validatedBy(AuditRoutes::validationError)
             .servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_CHECKPOINT, (call, _) -> proofs.checkpoint(call)).servedEvenIfNotReady(),
@@ -58,9 +60,11 @@ public final class AuditRoutes {
         : "kind must be one of " + String.join(", ", LogEntryLister.KINDS);
   }
 
-  private static Result<LogAnswer> log(LogEntryLister entries, Call call, LogRequest request) throws Exception {
+  private static Result<LogAnswer> log(LogEntryLister entries, AuditTrail trail, Call call, LogRequest request)
+      throws Exception {
+    List<AuditGap> gaps = request.closeCounts() ? trail.commitOpenCounts(call.deadline()) : List.of();
     return entries.page(call, request.from(), request.to(), request.kind())
-        .map(page -> new LogAnswer(page.entries(), page.next(), page.lastSequence(), null));
+        .map(page -> new LogAnswer(page.entries(), page.next(), page.lastSequence(), null, gaps));
   }
 
   private static @Nullable String validationError(SpanRequest request) {

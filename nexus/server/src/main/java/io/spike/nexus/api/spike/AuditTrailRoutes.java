@@ -102,6 +102,10 @@ public final class AuditTrailRoutes {
 
   private Result<Recording> getOrSetRecordingMode(Call call, Recording request) throws Exception {
     RecordingMode requested = MODES.get(request.mode());
+    if (request.tenant().isEmpty()) {
+      return (requested == null ? tenants.getSystemTenant(call) : tenants.setSystemRecording(call, requested.ordinal()))
+          .map(system -> new Recording("", RecordingMode.of(system).apiName(), null));
+    }
     Result<TenantView> tenant = requested == null
         ? tenants.get(call, request.tenant())
         : tenants.change(call, request.tenant(),

@@ -3,6 +3,7 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.AsOf;
+import io.spike.api.AuditGap;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.TenantExportAnswer;
@@ -14,6 +15,7 @@ import io.spike.api.TenantRestoreRequest;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
@@ -36,15 +38,18 @@ public final class TenantMoveRoutes {
   private final TenantRestore restore;
   private final TenantExport exports;
   private final TenantImport imports;
+  private final AuditTrail trail;
 
-  private TenantMoveRoutes(TenantRestore restore, TenantExport exports, TenantImport imports) {
+  private TenantMoveRoutes(TenantRestore restore, TenantExport exports, TenantImport imports, AuditTrail trail) {
+    this.trail = trail;
     this.restore = restore;
     this.exports = exports;
     this.imports = imports;
   }
 
-  public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
-    TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
+  public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports,
+      AuditTrail trail) {
+    TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports, trail);
     return List.of(
         route(TenantEndpoints.TENANT_RESTORE, routes::restore)
             .authorizedOn(request -> TenantRestore.representativePath(request.path()))
@@ -77,11 +82,14 @@ public final class TenantMoveRoutes {
   }
 
   private Result<TenantExportAnswer> export(Call call, TenantExportRequest request) throws Exception {
+    List<AuditGap> gaps = request.after().isEmpty() && !request.withoutHistory()
+        ? trail.commitOpenCounts(call.deadline())
+        : List.of();
     Result<TenantExport.Chunk> chunk = exports.exportChunk(call, request.name(), ImportKey.parse(request.taker()),
         request.after(), request.withoutHistory());
     return new Result<>(new TenantExportAnswer(chunk.value().encrypted(),
         chunk.value().next(), chunk.value().secrets(), chunk.value().versions(),
-        chunk.value().omissions(), null), chunk.position());
+        chunk.value().omissions(), null, gaps), chunk.position());
   }
 
   private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
