@@ -14,6 +14,7 @@ final class GrowthCommand extends BenchSubcommand {
   private final WorkDirectory workDirectory;
   private long sizeLimit;
   private int periods;
+  private boolean isPolling;
 
   GrowthCommand(WorkDirectory workDirectory) {
     this.workDirectory = workDirectory;
@@ -25,12 +26,14 @@ final class GrowthCommand extends BenchSubcommand {
         "Takes one store through several retention periods with an accelerated clock, with a size limit and with",
         "retention by age.")
         .with(Flag.value("MIB", "size limit; the reads that fill it are one period", "--size-limit").withDefault(4))
-        .with(Flag.value("N", "number of retention periods", "--periods").withDefault(10));
+        .with(Flag.value("N", "number of retention periods", "--periods").withDefault(10))
+        .with(Flag.toggle("only measure a repeated read, with readers that poll once a minute", "--polling"));
   }
 
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
     sizeLimit = (long) requirePositiveFlag(given, "--size-limit") << 20;
+    isPolling = given.has("--polling");
     periods = given.number("--periods");
     if (periods <= AcceleratedRun.PERIODS_BEFORE_PLATEAU)
       throw CommandException.usage("--periods must be more than " + AcceleratedRun.PERIODS_BEFORE_PLATEAU + ".");
@@ -38,7 +41,11 @@ final class GrowthCommand extends BenchSubcommand {
 
   @Override
   public int call() throws Exception {
-    new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress).run();
+    AcceleratedRun run = new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress);
+    if (isPolling)
+      run.runPolling();
+    else
+      run.run();
     return Bench.OK;
   }
 }

@@ -3,22 +3,23 @@ package io.spike.bench.growth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.bench.alone.InProcessStore;
-import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.compaction.CheckpointSchedule;
-import io.spike.store.log.RewriteRunner;
 import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.compaction.CheckpointSchedule;
 import io.spike.store.compaction.Compactor;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.BatchFrame;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.segment.StorageConfigured;
 import io.spike.store.segment.StorageState;
+import io.spike.store.tenant.TenantPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store with its audit index and compactor. It applies the proposals that three nodes make under the {@link
@@ -55,6 +58,8 @@ final class AcceleratedNode implements AutoCloseable {
   private final long nanosPerSecond;
   private final Random random = new Random(1);
   private final List<Map<Integer, List<byte[]>>> journals = new ArrayList<>();
+  /** By node; null unless the readers poll. */
+  private @Nullable List<Map<AccessRecord, AccessRecord>> openCounts;
   private long now = InProcessStore.START_NANOS;
   private long seconds;
   private long reads;
@@ -92,6 +97,12 @@ final class AcceleratedNode implements AutoCloseable {
     }
   }
 
+  /** From now on, each reader repeats its read once a minute on the same node, which counts the repeats. */
+  void startPolling() {
+    openCounts = Stream.<Map<AccessRecord, AccessRecord>>generate(LinkedHashMap::new).limit(ReferenceLoad.NODES)
+        .toList();
+  }
+
   /** Applies one second of load and any checkpoint or compaction that is due. */
   void runSecond() throws Exception {
     long start = now;
@@ -102,6 +113,15 @@ final class AcceleratedNode implements AutoCloseable {
     }
     now = start + nanosPerSecond;
     seconds++;
+    if (openCounts != null && seconds % Duration.ofNanos(AccessRecord.MAX_SPAN_NANOS).toSeconds() == 0) {
+      for (int node = 0; node < ReferenceLoad.NODES; node++) {
+        for (AccessRecord count : openCounts.get(node).values()) {
+          append(node, count);
+        }
+        openCounts.get(node).clear();
+        flush("nexus-" + (node + 1), journals.get(node));
+      }
+    }
     // Counted in seconds of load, which stretched log time would overstate.
     if (new CheckpointSchedule(store.log()).interval(0)
         .filter(due -> due.toSeconds() <= seconds - lastCheckpointSecond).isPresent()) {
@@ -121,16 +141,30 @@ final class AcceleratedNode implements AutoCloseable {
   }
 
   private void read(int node) throws IOException {
-    int tenant = 1 + random.nextInt(ReferenceLoad.TENANTS);
-    Map<Integer, List<byte[]>> journal = journals.get(node);
-    journal.computeIfAbsent(tenant, _ -> new ArrayList<>())
-        .add(new AccessRecord("spiffe://example.org/ns/tenant-" + tenant + "/sa/external-secrets", "secret get",
-            ReferenceLoad.fullPath(tenant, random.nextInt(ReferenceLoad.SECRETS_PER_TENANT)),
-            "policy readers version 1", "10.20.30." + tenant, ReferenceLoad.newRequestId(), now, "", 1, 1, now)
-            .encode());
-    if (journal.values().stream().mapToInt(List::size).sum() == READS_PER_FLUSH) {
-      flush("nexus-" + (node + 1), journal);
+    if (openCounts != null) {
+      int reader = (int) (reads % (60 * ReferenceLoad.READS_PER_SECOND));
+      int tenant = 1 + reader % ReferenceLoad.TENANTS;
+      AccessRecord repeat = newRead(tenant, reader / ReferenceLoad.TENANTS % ReferenceLoad.SECRETS_PER_TENANT,
+          "10.20." + reader / (ReferenceLoad.TENANTS * ReferenceLoad.SECRETS_PER_TENANT) + "." + tenant);
+      openCounts.get(node).merge(repeat.mergeKey(), repeat, AccessRecord::merge);
+      return;
     }
+    int tenant = 1 + random.nextInt(ReferenceLoad.TENANTS);
+    append(node, newRead(tenant, random.nextInt(ReferenceLoad.SECRETS_PER_TENANT), "10.20.30." + tenant));
+    if (journals.get(node).values().stream().mapToInt(List::size).sum() == READS_PER_FLUSH) {
+      flush("nexus-" + (node + 1), journals.get(node));
+    }
+  }
+
+  private AccessRecord newRead(int tenant, int secret, String address) {
+    return new AccessRecord("spiffe://example.org/ns/tenant-" + tenant + "/sa/external-secrets", "secret get",
+        ReferenceLoad.fullPath(tenant, secret), "policy readers version 1", address, ReferenceLoad.newRequestId(), now,
+        "", 1, 1, now);
+  }
+
+  private void append(int node, AccessRecord read) {
+    int tenant = store.tenants().number(TenantPath.parse(read.path()).tenant()).orElseThrow();
+    journals.get(node).computeIfAbsent(tenant, _ -> new ArrayList<>()).add(read.encode());
   }
 
   private void flush(String node, Map<Integer, List<byte[]>> journal) throws IOException {

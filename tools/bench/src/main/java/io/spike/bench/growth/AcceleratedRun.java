@@ -54,23 +54,44 @@ public final class AcceleratedRun {
     }
   }
 
+  /** Measures only the cost of a repeated read. */
+  public void runPolling() throws Exception {
+    Path directory = workDirectory.create();
+    try (AcceleratedNode node = new AcceleratedNode(directory.resolve("polling"), sizeLimit, Duration.ofSeconds(1))) {
+      node.startPolling();
+      Sample empty = node.sample();
+      long halfSegment = fill(node);
+      runUntil(node, node.seconds() + halfSegment);
+      printCostPerRead(empty, node.sample());
+    } finally {
+      workDirectory.delete(directory);
+    }
+  }
+
+  /**
+   * Stops before anything is removed, so that a sample gives the cost of a read. Returns the seconds of half a segment,
+   * which is the average amount of unpacked records.
+   */
+  private long fill(AcceleratedNode node) throws Exception {
+    int segments = 0;
+    do {
+      runUntilPacked(node);
+      segments++;
+    } while (node.storage().localBytes() * (segments + 1) / segments < sizeLimit);
+    return node.seconds() / segments / 2;
+  }
+
   private List<Sample> runWithSizeLimit(Path directory) throws Exception {
     try (AcceleratedNode node = new AcceleratedNode(directory, sizeLimit, Duration.ofSeconds(1))) {
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
-      // Stops before anything is removed, so that the first sample gives the cost of a read.
-      int segments = 0;
-      do {
-        runUntilPacked(node);
-        segments++;
-      } while (node.storage().localBytes() * (segments + 1) / segments < sizeLimit);
+      long halfSegment = fill(node);
       periodSeconds = node.seconds();
       for (int period = 1; period <= periods; period++) {
         progress.accept("size limit, period " + period + " of " + periods);
         while (node.seconds() < period * periodSeconds) {
           runUntilPacked(node);
         }
-        // Every sample has the average amount of unpacked records: half a segment.
-        runUntil(node, node.seconds() + periodSeconds / segments / 2);
+        runUntil(node, node.seconds() + halfSegment);
         samples.add(node.sample());
       }
       return samples;
