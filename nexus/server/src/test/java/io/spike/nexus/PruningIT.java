@@ -50,6 +50,7 @@ class PruningIT {
           .isEqualTo(200);
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"acme\",\"answers\":30}").body())
           .isEqualTo("{\"tenant\":\"acme\",\"answers\":30,\"denials\":0}");
+      assertThat(client.post("/v1/audit/recording", "{\"tenant\":\"acme\",\"mode\":\"full\"}").status()).isEqualTo(200);
       long oldRecord = recordRead(cluster, client, 0);
       cluster.advanceClock(Duration.ofDays(29));
       long recentRecord = recordRead(cluster, client, oldRecord);
