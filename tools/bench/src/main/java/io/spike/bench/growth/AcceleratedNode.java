@@ -47,6 +47,7 @@ final class AcceleratedNode implements AutoCloseable {
   /** A node flushes every 0.8 seconds, and gets a third of the reads. */
   private static final int READS_PER_FLUSH = 8;
   private static final int SECONDS_PER_STATE_ROOT = 10;
+  private static final long SECONDS_PER_COUNT = Duration.ofNanos(AccessRecord.MAX_SPAN_NANOS).toSeconds();
   private static final int SECONDS_PER_RECLAIM = 3600;
   private static final Caller SELF = new Caller("spiffe://spike.ist/spike/nexus", "the log has grown", "");
 
@@ -113,7 +114,7 @@ final class AcceleratedNode implements AutoCloseable {
     }
     now = start + nanosPerSecond;
     seconds++;
-    if (openCounts != null && seconds % Duration.ofNanos(AccessRecord.MAX_SPAN_NANOS).toSeconds() == 0) {
+    if (openCounts != null && seconds % SECONDS_PER_COUNT == 0) {
       for (int node = 0; node < ReferenceLoad.NODES; node++) {
         for (AccessRecord count : openCounts.get(node).values()) {
           append(node, count);
@@ -129,7 +130,8 @@ final class AcceleratedNode implements AutoCloseable {
       lastCheckpointSecond = seconds;
       checkpoints++;
     }
-    if (seconds % SECONDS_PER_STATE_ROOT == 0) {
+    // The log refuses a comparison if nothing is new.
+    if (seconds % (openCounts == null ? SECONDS_PER_STATE_ROOT : SECONDS_PER_COUNT) == 0) {
       apply(store.controlProposals().requestStateComparison(Optional.empty()));
       // At the real rate the index never lags, so it holds every record before it is packed.
       awaitIndex(store, index);
