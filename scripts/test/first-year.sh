@@ -202,7 +202,7 @@ boot d
 kim 'tar -c --exclude "S.*" gpg-* -C spike-cluster recovery-kit ca-keys' | host=d with_input=yes kim 'tar -x'
 destroy a
 host=d
-read_manual getting-started/production.md Restore
+read_manual operations/backups.md Restore
 expect 0 'sudo spike init finish' kim "${commands[0]} --sealer key-file"
 expect 0 '' kim "${commands[1]}"
 expect 2 sudo kim 'spike init finish'

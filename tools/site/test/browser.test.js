@@ -15,7 +15,9 @@ const QUESTIONS = {
   "I deleted a secret by accident": /guides\/undo/,
   "how do I back up and restore": /operations\/backups/,
   "how do I install it": /getting-started\/install/,
-  "the cluster is down": /operations\/outage/,
+  "the cluster is down": /operations\/emergency/,
+  "give a contractor access for a week": /guides\/access/,
+  "deliver a certificate to nginx": /getting-started\/applications/,
   "how do I upgrade to a new version": /operations\/upgrade/,
   "how do I migrate from Vault": /operations\/import-from-vault/,
   "how does my Python app read a secret": /getting-started\/applications/,
@@ -64,6 +66,11 @@ for (const [question, expected] of Object.entries(QUESTIONS)) {
     assert.doesNotMatch(results[0], /docs\/reference/);
   });
 }
+
+test("the navigation opens with a short main route", async () => {
+  assert.equal(await page.textContent("nav.pages details[open] summary"), "Main route");
+  assert.ok((await page.locator("nav.pages details[open] a").count()) <= 22);
+});
 
 test("search omits ADRs", async () => {
   assert.doesNotMatch((await search("ADR alternatives considered")).join(), /docs\/adr/);

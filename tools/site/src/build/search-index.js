@@ -13,7 +13,7 @@ const WEIGHTS = [
   [/./, 1],
 ];
 
-/** For the pages that the index recommends outside its tables. */
+/** For the pages of the index's first chapter, the main route. */
 const ROUTE_WEIGHT = 1.2;
 
 const weightOf = (path) => (path.endsWith(".md") ? WEIGHTS.find(([pattern]) => pattern.test(path))[1] : 0);
@@ -24,8 +24,7 @@ export function buildSearchIndex(manual) {
   const labelsOf = (path, anchor) => [...(labels.get(`${path}#${anchor}`) ?? [])].join("\n");
   const pageIndex = new MiniSearch(INDEX_OPTIONS);
   const sectionIndex = new MiniSearch(INDEX_OPTIONS);
-  const routeLinks = manual.pages.get(INDEX).links.filter(({ nextCell }) => nextCell === undefined);
-  const recommended = new Set(routeLinks.map(({ href }) => resolveLink(INDEX, href).path));
+  const [mainRoute] = manual.navigation;
   const pages = [];
   const sections = [];
 
@@ -51,7 +50,7 @@ export function buildSearchIndex(manual) {
       });
       sections.push({ page: pages.length, anchor: level === 1 ? "" : anchor, heading, text: text || code });
     }
-    const weight = weightOf(path) * (recommended.has(path) ? ROUTE_WEIGHT : 1);
+    const weight = weightOf(path) * (chapter === mainRoute ? ROUTE_WEIGHT : 1);
     pages.push({ url: outputPath(path), title, chapter: chapter?.title ?? "", weight });
   }
   return { pages, sections, pageIndex, sectionIndex };

@@ -115,7 +115,8 @@ before(async () => {
   });
   for (const team of ["pay", "web", "data"]) spike("secret", "put", `tenants/${team}/db`, `password=value-of-${team}`);
   const [, setup = ""] = readFileSync("../../docs/guides/people.md", "utf8").split(/```(?:yaml)?/);
-  writeFileSync(`${HOME}/people.yaml`, setup.replaceAll("https://sso.example.org", `${KEYCLOAK}/realms/corp`));
+  const inTenants = setup.replaceAll(", path: ", ", path: tenants/");
+  writeFileSync(`${HOME}/people.yaml`, inTenants.replaceAll("https://sso.example.org", `${KEYCLOAK}/realms/corp`));
   writeFileSync(`${HOME}/secret`, SECRET);
   spike("config", "apply", "--yes", "-f", `${HOME}/people.yaml`);
 });

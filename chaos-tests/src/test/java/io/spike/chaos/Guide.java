@@ -25,7 +25,7 @@ record Guide(String page, boolean sharesCluster, List<String> programs) {
       shared("docs/guides/undo.md"),
       shared("docs/guides/secrets.md"),
       shared("docs/guides/access.md"),
-      shared("docs/guides/vault.md", "vault", "curl"),
+      shared("docs/guides/vault.md", "vault"),
       shared("docs/guides/environments.md"),
       shared("docs/guides/config.md"));
 

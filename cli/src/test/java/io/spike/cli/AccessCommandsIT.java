@@ -545,7 +545,6 @@ class AccessCommandsIT {
 
   @Test
   void teamsOfTheManualCanBePlanned() throws Exception {
-    access.put("tenants/pay/db", "tenants/web/db", "tenants/data/db");
     String file = Files.readString(Path.of("../docs/guides/people.md")).split("```(yaml)?", -1)[1];
     assertThat(AccessFixture.expect(10, access.config("plan", file))).contains("7 to create", "group:sso:web-leads");
   }
