@@ -25,7 +25,7 @@ export function AccessGaps({ title, gaps = [] }: { title: string; gaps?: string[
 function Holders({ kind, holders = [] }: AccessEntry) {
   return holders.length === 0 ? null : (
     <details open={kind !== "built-in" && holders.length <= MAX_OPEN_HOLDERS}>
-      <summary>Known holders</summary>
+      <summary>Known identities</summary>
       <ul class="holders">
         {holders.map(({ subject, lastUsed }) => (
           <li key={subject}>

@@ -84,7 +84,7 @@ function AccessList({ path, params }: { path: string; params: Params }) {
           {({ entries, gaps, auditGaps }) => (
             <div class="stack" aria-busy={load.loading || closed.loading}>
               <AccessGaps title="Others may have access too" gaps={gaps} />
-              <AccessGaps title="Holders and last use may be incomplete" gaps={auditGaps} />
+              <AccessGaps title="Identities and last use may be incomplete" gaps={auditGaps} />
               <Table
                 rows={entries}
                 empty="No grant, policy or role was found."

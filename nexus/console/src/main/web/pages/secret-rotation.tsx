@@ -82,7 +82,7 @@ export function SecretRotation({ rotation, ...secret }: SecretProps & { rotation
           run={run}
           onClose={() => setOpen(false)}
         >
-          <p>The rotation controller writes a new version, without waiting for holders of older ones.</p>
+          <p>The rotation controller writes a new version, without waiting for readers of older ones.</p>
           {rule.target ? (
             <Checkbox label="Also invalidate the current credential, as after a leak" name="revoke" />
           ) : (

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param policy the policy's name; empty for a built-in role, or if the caller may not see the policy
  * @param state {@code possible} if it depends on something that SPIKE does not know, such as the groups of someone who has not logged in
  * @param note what it depends on, or how it applies to the requested subject
- * @param lastUsed when its holders last read or wrote there, except for up to ten minutes of repeated reads; null if that is not recorded, or the caller may not audit
+ * @param lastUsed when its subjects last read or wrote there, except for up to ten minutes of repeated reads; null if that is not recorded, or the caller may not audit
  * @param holders for a group or a pattern, the matching login roles and known identities. Unless the request has
- *     {@code allHolders}, those beyond 100 are replaced by one holder, {@code and others}
+ *     {@code allHolders}, those beyond 100 are replaced by one entry, {@code and others}
  * @param through the AppRole role whose secret IDs it allows creating. It then follows the entry that gives that role access, and
  *     its level and path are those of the secret IDs
  * @param timeLimit null if it applies at all times

@@ -5,7 +5,7 @@ package io.spike.api;
  *
  * @param subject as in {@link GrantAccessRequest}; empty for everyone
  * @param path as in {@link GrantAccessRequest}; empty for everything that the caller administers or audits
- * @param allHolders lists every holder of an entry, not only the first 100
+ * @param allHolders lists every identity of an entry, not only the first 100
  */
 @Json(required = {})
 @OmitEmpty

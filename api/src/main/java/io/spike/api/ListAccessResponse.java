@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     someone can obtain access
  * @param gaps why entries may be missing, as sentences without a final period
  * @param reads for a subject, the secrets there that it has read
- * @param auditGaps why reads, holders and times of last use may be missing
+ * @param auditGaps why reads, identities and times of last use may be missing
  * @param notes what else the reader should know, such as that nothing is stored at the path
  */
 @Json

@@ -49,7 +49,7 @@ public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK")
   public enum State {
     /** Nothing is due and, with a {@code verification}, the published credential logged in recently. */
     OK,
-    /** A test is due, or a scheduled rotation, which may be waiting for holders or its window. */
+    /** A test is due, or a scheduled rotation, which may be waiting for readers or its window. */
     DUE,
     /** No controller has started on a request yet. */
     REQUESTED,

@@ -201,7 +201,7 @@ public final class Routes {
    * For superuser pilots.
    */
   public static final String TENANTS = "/v1/tenants";
-  /** {@code POST}, extension: create ({@link #ACTION_NONE}) or list break-glass grants to a tenant's values. */
+  /** {@code POST}, extension: start ({@link #ACTION_NONE}) or list break-glass access to a tenant's values. */
   public static final String TENANT_GRANTS = "/v1/tenants/grants";
   /** {@code POST}, extension: update ({@link #ACTION_UPDATE}) or list quotas on a tenant's folders (its parts). */
   public static final String TENANT_PARTS = "/v1/tenants/parts";

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param tenantClass empty for none
  * @param limits the limits that are set, by {@link TenantLimit} name
  * @param use the usage, by the same names
- * @param closedToOperator whether superusers need a break-glass grant to access its values
+ * @param closedToOperator whether superusers need break-glass access to access its values
  * @param shards the number of shards of its tenant-held key; 0 if it has none
  * @param threshold the number of shards needed to reconstruct that key; 0 for none
  * @param certificate the sequence number of the entry that certifies that no node's files contain the erased tenant; 0

@@ -5,19 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Break-glass grants, which give superusers access to a closed tenant's values.
+ * Break-glass periods, which give superusers access to a closed tenant's values.
  *
- * @param grants the grant just given, or the most recent ones, newest first
+ * @param grants the period just started, or the most recent ones, newest first
  */
 @Json
 public record TenantGrantsAnswer(List<Grant> grants, @Nullable ErrorCode err) {
 
   /**
-   * One grant.
+   * One period.
    *
    * @param position the position of its entry
    * @param time when it was given
-   * @param until when it expires; equal to {@code time} if it only ended the previous grant
+   * @param until when it expires; equal to {@code time} if it only ended the previous period
    * @param actor the requester's SPIFFE ID
    * @param reason the requester's justification
    */

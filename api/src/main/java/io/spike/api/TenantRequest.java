@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param tenantClass such as {@code enterprise}; null to leave unchanged
  * @param labels the complete set; null to leave unchanged
  * @param limits by {@link TenantLimit} name; 0 for unlimited, and omitted limits are unchanged
- * @param closedToOperator whether superusers need a break-glass grant to access its values; null to leave unchanged
+ * @param closedToOperator whether superusers need break-glass access to access its values; null to leave unchanged
  * @param confirm the name again, for irreversible operations
  * @param policies the initial policies of a new tenant
  */

@@ -130,7 +130,7 @@ class TenantMoveCommandsTest {
         versions  4         1                0
         policies  2         0                0
         """, "spike: tenant acme as of 1.42, 2026-01-02T03:04:05Z, signed by spike/ab/1+cd+ef\n"
-        + "spike: an export never contains tokens, group memberships, break-glass grants, a suspension or system policies\n"));
+        + "spike: an export never contains tokens, group memberships, break-glass access, a suspension or system policies\n"));
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/tenants/import {'part':'AAEC','logKey':'k'}");
 
     byte[] file = Files.readAllBytes(directory.resolve("acme.tenant"));

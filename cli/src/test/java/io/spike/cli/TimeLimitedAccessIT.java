@@ -261,7 +261,7 @@ class TimeLimitedAccessIT {
     assertThat(List.of(access.canRead(token, "tenants/pay/db"), access.canRead(withoutGroup, "tenants/pay/db")))
         .containsOnly(false);
     assertThat(access.run(0, "access list tenants/pay/"))
-        .contains("inactive: its holder is no longer in group:sso:shift");
+        .contains("inactive: its subject is no longer in group:sso:shift");
     assertThat(access.nexus.shell("sso/kim_40sso.test").run("secret get tenants/pay/db").exitCode()).isNotZero();
 
     token = access.logIn("kim@sso.test", "shift");

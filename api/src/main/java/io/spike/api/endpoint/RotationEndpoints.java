@@ -46,7 +46,7 @@ public final class RotationEndpoints {
       .write(Routes.SECRETS_ROTATION, RotationReportRequest.class, RotationResponse.class, "rotation report")
       .withAction("report");
 
-  /** List who still holds a secret's previous credential. Also needs the metadata permission. */
+  /** List the readers that may still use a secret's previous credential. Also needs the metadata permission. */
   public static final Endpoint<ReadMetadataRequest, RotationHoldersResponse> ROTATION_HOLDERS = Endpoint
       .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationHoldersResponse.class, "rotation holders")
       .withAction("holders");

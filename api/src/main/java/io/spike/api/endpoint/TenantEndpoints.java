@@ -83,14 +83,14 @@ public final class TenantEndpoints {
       .withErrorsAs(TenantAnswer.class);
 
   /**
-   * Grant superusers temporary access to the values of a closed tenant. {@code reason} is required, up to 500 bytes.
-   * The grant expires by log time or the node's clock, whichever is later.
+   * Give superusers temporary access to the values of a closed tenant. {@code reason} is required, up to 500 bytes.
+   * The access ends by log time or the node's clock, whichever is later.
    */
   public static final Endpoint<TenantGrantRequest, TenantGrantsAnswer> BREAK_GLASS = Endpoint
       .write(Routes.TENANT_GRANTS, TenantGrantRequest.class, TenantGrantsAnswer.class, "tenant break-glass")
       .withErrorsAs(TenantGrantsAnswer.class);
 
-  /** List a tenant's newest 100 grants, newest first. */
+  /** List a tenant's newest 100 break-glass periods, newest first. */
   public static final Endpoint<TenantGrantRequest, TenantGrantsAnswer> LIST_GRANTS = Endpoint
       .read(Routes.TENANT_GRANTS, TenantGrantRequest.class, TenantGrantsAnswer.class, "tenant grants")
       .withAction(Routes.ACTION_LIST).fromNearestNode().withErrorsAs(TenantGrantsAnswer.class);
@@ -110,8 +110,8 @@ public final class TenantEndpoints {
       .withAction(Routes.ACTION_LIST).fromNearestNode().withErrorsAs(TenantPartsAnswer.class);
 
   /**
-   * Restore a tenant's secrets to an earlier time by writing new entries, or preview the changes. Superusers need a
-   * grant if the tenant is closed. Returns a page of the secrets that differ. Request the next page with {@code next}
+   * Restore a tenant's secrets to an earlier time by writing new entries, or preview the changes. Superusers need
+   * break-glass access if the tenant is closed. Returns a page of the secrets that differ. Request the next page with {@code next}
    * and the {@code to} and {@code seen} of the first response. Repeating a request does not change secrets that are
    * already restored. A secret is left unchanged if its old values are gone ({@code lost}) or it was modified after
    * {@code seen} ({@code conflict}).
@@ -127,7 +127,7 @@ public final class TenantEndpoints {
 
   /**
    * Export one chunk of a tenant, encrypted for another cluster. {@code taker} is that cluster's
-   * {@code /v1/tenants/import-key}. Superusers need a grant if the tenant is closed. All chunks reflect the time of the
+   * {@code /v1/tenants/import-key}. Superusers need break-glass access if the tenant is closed. All chunks reflect the time of the
    * first. The last chunk has no {@code next}.
    */
   public static final Endpoint<TenantExportRequest, TenantExportAnswer> TENANT_EXPORT = Endpoint

@@ -13,7 +13,7 @@ public final class AccessCommands {
         github:acme/shop          CI: the jobs of the project acme/shop at the issuer github, on any branch
         role:github:deploy        everything that logs in with the role deploy of the issuer github
         approle:web               a login: ISSUER:SUBJECT, or ISSUER:ROLE for AppRole
-        person:ann, workload:web  the holder of certificates with that name
+        person:ann, workload:web  whoever has a certificate with that name
         spiffe://example.org/web  a SPIFFE ID
       Write a tenant's own issuer as tenants/TENANT/ISSUER.
 

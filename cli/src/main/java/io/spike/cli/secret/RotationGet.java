@@ -74,7 +74,7 @@ public final class RotationGet extends ClusterVerb {
     try {
       RotationHoldersResponse holders = client.rotations().holders(path);
       if (holders.incomplete())
-        console.notice("warning: holders may be missing; see 'spike audit who-read " + ShellWord.of(path) + "'");
+        console.notice("warning: readers may be missing; see 'spike audit who-read " + ShellWord.of(path) + "'");
       return holders;
     } catch (SpikeException e) {
       if (e.kind() != SpikeException.Kind.DENIED)

@@ -55,7 +55,7 @@ public final class RotationSet extends ClusterVerb {
         .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
         .with(Flag.value("N", "characters in a new value (default: 32)", LENGTH))
         .with(Flag.value("DURATION",
-            "how long a scheduled rotation waits for holders of the previous version (default: 1d, or --every if shorter)",
+            "how long a scheduled rotation waits for readers of the previous version (default: 1d, or --every if shorter)",
             MAX_WAIT))
         .with(Flag.value("WINDOW",
             "when a routine rotation may start: '[DAYS] HH:MM-HH:MM [ZONE]', by default in UTC; '' for any time",

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The tenant isolation checks that {@code spike tenancy check} runs on the secret store. IDs are stable. Levels follow
  * the Kubernetes multi-tenancy benchmarks: 1 for any shared cluster, 2 if tenants distrust each other, 3 if they
  * distrust the operator. A system policy is one that belongs to no tenant. In a closed tenant, operators can read
- * values only with a temporary break-glass grant.
+ * values only with temporary break-glass access.
  */
 enum StoreIsolationCheck {
   /** No system policy covers more than one tenant. */
@@ -78,14 +78,14 @@ enum StoreIsolationCheck {
       return store.tenantsWithoutLimit(TenantLimit.REQUESTS);
     }
   },
-  /** Operators need a grant to read values. */
+  /** Operators need break-glass access to read values. */
   TENANT_OPEN_TO_OPERATORS("tenant-open-to-operators", "operators", 3, "spike tenant close NAME") {
     @Override
     List<String> findViolations(StoreState store) {
       return store.tenants.stream().filter(tenant -> !tenant.closedToOperator()).map(TenantDetails::name).toList();
     }
   },
-  /** No break-glass grant is still active. */
+  /** No break-glass access is still active. */
   GRANT_IN_FORCE("grant-in-force", "operators", 3,
       "spike tenant break-glass NAME --reason done --for 0s, once it is no longer needed") {
     @Override

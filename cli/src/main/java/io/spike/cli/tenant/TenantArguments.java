@@ -36,7 +36,7 @@ final class TenantArguments {
               default -> "";
             }).collect(Collectors.joining(", "))
             + "; 0 for unlimited; repeatable", LIMIT).repeatable())
-        .with(Flag.value("BOOL", "require a break-glass grant before superusers can read the tenant's values", CLOSED)
+        .with(Flag.value("BOOL", "require break-glass access before superusers can read the tenant's values", CLOSED)
             .withChoices("true", "false"));
   }
 

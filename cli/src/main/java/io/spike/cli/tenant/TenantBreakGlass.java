@@ -28,11 +28,11 @@ public final class TenantBreakGlass extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Command.named("break-glass", "<name>", "Grant superusers temporary access to the values of a closed tenant.",
+    return Command.named("break-glass", "<name>", "Give superusers temporary access to the values of a closed tenant.",
         "The requester, reason and expiry are audited; the tenant's auditor sees them in 'spike tenant grants'."
             + "\n\nExample:" + "\n  spike tenant break-glass acme --reason 'incident 4711' --for 1h")
         .with(Flag.value("TEXT", "reason for the access; required", REASON))
-        .with(Flag.value("TIME", "duration, such as 30m or 1h, at most 24h; 0s revokes the grant; required", FOR));
+        .with(Flag.value("TIME", "duration, such as 30m or 1h, at most 24h; 0s ends the access; required", FOR));
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The {@code spike tenant grants} command: lists the break-glass grants, which gave superusers temporary access to a
+ * The {@code spike tenant grants} command: lists the break-glass periods, which gave superusers temporary access to a
  * tenant's secret values.
  */
 public final class TenantGrants extends ClusterVerb {
@@ -31,7 +31,7 @@ public final class TenantGrants extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format
-        .addTo(Command.named("grants", "<name>", "List the break-glass grants of a closed tenant.",
+        .addTo(Command.named("grants", "<name>", "List the break-glass periods of a closed tenant.",
             "Shows the latest 100, newest first. The tenant's administrator and auditor can also run this."));
   }
 

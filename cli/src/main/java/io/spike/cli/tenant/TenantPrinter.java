@@ -32,7 +32,7 @@ final class TenantPrinter {
         out.println("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
             .collect(Collectors.joining(", ")));
       if (tenant.closedToOperator())
-        out.print("Closed:  superusers need a break-glass grant to access values\n");
+        out.print("Closed:  superusers need break-glass access to access values\n");
       if (tenant.threshold() > 0)
         out.print("Key:     tenant-held, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
       out.print("\n");

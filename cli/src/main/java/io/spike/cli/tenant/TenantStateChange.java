@@ -37,7 +37,7 @@ public final class TenantStateChange extends ClusterVerb {
 
   public static TenantStateChange close() {
     return new TenantStateChange(Tenants::close, "close", "Block superusers from accessing a tenant's secret values.",
-        "They still see names, versions and counts; 'spike tenant break-glass' grants temporary, "
+        "They still see names, versions and counts; 'spike tenant break-glass' gives temporary, "
             + "audited access.",
         "Cluster-wide policies no longer apply to the tenant. Only the tenant's administrator can reopen it.");
   }

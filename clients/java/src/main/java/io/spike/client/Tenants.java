@@ -115,7 +115,7 @@ public final class Tenants {
     return client.call(TenantEndpoints.BREAK_GLASS, request).grants().getFirst();
   }
 
-  /** Lists recent break-glass grants, newest first. */
+  /** Lists recent break-glass periods, newest first. */
   public List<TenantGrantsAnswer.Grant> grants(String name) {
     return client.call(TenantEndpoints.LIST_GRANTS, new TenantGrantRequest(name, "", 0)).grants();
   }

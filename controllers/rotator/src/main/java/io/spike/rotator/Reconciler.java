@@ -146,7 +146,7 @@ final class Reconciler {
     if (found.holders().isEmpty() && !found.incomplete()) {
       return Duration.ZERO;
     }
-    LOG.debug("{} waits for {} holders of its previous version", Printable.line(rotation.path()),
+    LOG.debug("{} waits for {} readers of its previous version", Printable.line(rotation.path()),
         found.holders().size());
     long waited = Duration.between(dueAt, clock.instant()).toSeconds();
     return Collections.min(List.of(left,

@@ -119,7 +119,7 @@ public final class TenantImport extends ClusterVerb {
         historyFile.finish().ifPresent(reason -> report.skip("history", reason));
         report.markComplete();
         console.notice(
-            "an export never contains tokens, group memberships, break-glass grants, a suspension or system policies");
+            "an export never contains tokens, group memberships, break-glass access, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
         throw CommandException.usage("the file '" + exportFileName + "' cannot be imported: " + e.getMessage() + ".");
       } finally {

@@ -54,7 +54,7 @@ public final class Authorizer {
 
     /**
      * Whether superusers are currently barred from the secret at {@code path} (as sent): its tenant is closed to them
-     * and there is no break-glass grant.
+     * and there is no break-glass access.
      */
     default boolean isClosedToOperators(String path) {
       return false;
@@ -92,7 +92,7 @@ public final class Authorizer {
     return tenants.isClosedToOperators(path);
   }
 
-  /** Whether the access would be denied if its tenant were closed to operators, and there were no break-glass grant. */
+  /** Whether the access would be denied if its tenant were closed to operators, and there were no break-glass access. */
   boolean isOperatorAccess(Access access) {
     return withTenants(new TenantLookup() {
       @Override
@@ -275,7 +275,7 @@ public final class Authorizer {
   /** The decision for a superuser on the path of a secret or an operation. */
   private AuthorizationDecision authorizeSuperuser(String path) {
     return tenants.isClosedToOperators(path)
-        ? new AuthorizationDecision.Denied("the tenant is closed to operators, and there is no grant", false)
+        ? new AuthorizationDecision.Denied("the tenant is closed to operators, and has no break-glass access in effect", false)
         : allowedByRole(Role.SUPERUSER);
   }
 

@@ -51,7 +51,7 @@ public enum Operation {
   SECRET_METADATA_UPDATE("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Report the progress of a secret's rotation. */
   ROTATION_REPORT("rotation report", policy(Permission.EXECUTE), PILOT, ONE_SECRET),
-  /** List who still holds a secret's previous credential. */
+  /** List the readers that may still use a secret's previous credential. */
   ROTATION_HOLDERS("rotation holders", policy(Permission.EXECUTE, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET),
   /** Update the metadata defaults for all secrets of a tenant. */
   TENANT_DEFAULTS_UPDATE("tenant terms", policy(Permission.WRITE), PILOT),
@@ -141,9 +141,9 @@ public enum Operation {
   TENANT_CLOSE("tenant close", role(Role.SUPERUSER), PILOT),
   /** Reopen a tenant's values to superusers; only its own pilot can. */
   TENANT_OPEN("tenant open", role(Role.SUPERUSER), PILOT),
-  /** Grant superusers temporary access to a closed tenant's values, with a reason. */
+  /** Give superusers temporary access to a closed tenant's values, with a reason. */
   TENANT_BREAK_GLASS("tenant break-glass", role(Role.SUPERUSER), NOBODY),
-  /** List break-glass grants. */
+  /** List break-glass periods. */
   TENANT_GRANTS("tenant grants", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
   /** Restore a tenant's secrets to an earlier state. */
   TENANT_RESTORE("tenant restore", role(Role.SUPERUSER), PILOT, NESTED_SCOPES, VALUES),

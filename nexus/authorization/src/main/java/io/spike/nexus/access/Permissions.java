@@ -48,7 +48,7 @@ public final class Permissions {
     return new Permissions(authorizer, new Access(access.principal(), other, resource), address, tokenPresenterId);
   }
 
-  /** Whether the access, which is allowed, needs a break-glass grant if its tenant is closed to operators. */
+  /** Whether the access, which is allowed, needs break-glass access if its tenant is closed to operators. */
   public boolean isOperatorAccess() {
     return authorizer.isOperatorAccess(access);
   }

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Break-glass grants, which give cluster operators temporary access to a tenant that has locked them out. Each has a
+ * Break-glass periods, which give cluster operators temporary access to a tenant that has locked them out. Each has a
  * reason and an expiry, and is a log entry. Thread-safe.
  */
 public final class OperatorGrants implements Authorizer.TenantLookup {
@@ -54,7 +54,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   /**
    * A grant.
    *
-   * @param until when it expires; not after {@code time} if it only ended the previous grant
+   * @param until when it expires; not after {@code time} if it only ended the previous period
    * @param actor the requester's SPIFFE ID
    * @param reason the requester's justification
    */

@@ -21,7 +21,7 @@ import java.util.Map;
  */
 public final class OperatorLockout {
 
-  /** Why an operator cannot write a policy of a closed tenant. A break-glass grant does not help: the policy would outlast it. */
+  /** Why an operator cannot write a policy of a closed tenant. Break-glass access does not help: the policy would outlast it. */
   public static final String POLICY_WRITE_DENIED = "an operator cannot add policies to a tenant that is closed to operators;"
       + " the tenant's pilot can, with 'spike policy apply'";
 

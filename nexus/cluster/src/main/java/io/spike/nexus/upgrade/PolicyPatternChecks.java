@@ -52,7 +52,7 @@ record PolicyPatternChecks(String tenant, Consumer<UpgradeFinding> findings) {
 
   private void reportWildcard(ActivePolicy policy) {
     findings.accept(new UpgradeFinding("policy-writes-policies", tenant, policy.name(),
-        "its wildcard lets its holders write policies, which ends when the upgrade is finalized." + reviewStep(policy)
+        "its wildcard lets its subjects write policies, which ends when the upgrade is finalized." + reviewStep(policy)
             + step("If they must not write policies, then once nothing else is listed",
                 "spike operator upgrade finalize --force")
             + step("To let them write " + ReservedPaths.ACL + ", and so give themselves any access",
@@ -60,7 +60,7 @@ record PolicyPatternChecks(String tenant, Consumer<UpgradeFinding> findings) {
   }
 
   private static String reviewStep(ActivePolicy policy) {
-    return step("To review the policies that its holders have written, which stay in force",
+    return step("To review the policies that its subjects have written, which stay in force",
         "spike audit query --policy " + ShellWord.of(policy.name()) + " --operation policy --limit 0");
   }
 

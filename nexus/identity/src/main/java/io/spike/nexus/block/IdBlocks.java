@@ -166,7 +166,7 @@ public final class IdBlocks {
     }
     if (isOperator) {
       limits.add("a sealed node cannot read blocks, so it still shows this ID the cluster's status and the log's"
-          + " unencrypted fields, but no secret, path or caller; to end that too, or if its holder had the CA's key"
+          + " unencrypted fields, but no secret, path or caller; to end that too, or if its owner had the CA's key"
           + " or a recover certificate, replace the CA with '" + REPLACE_CA_COMMAND + "'");
     }
     if (holder.roles().isEmpty() && !id.trustDomain().equals(trustRoots.trustDomain())) {

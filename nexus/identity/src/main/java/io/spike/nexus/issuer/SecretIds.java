@@ -142,7 +142,7 @@ public final class SecretIds {
     if (!managesIssuer && !caller.isAuthorizedByPolicies()) {
       throw call.permissions().explainedDenial("this credential cannot manage the role's issuer");
     }
-    // A break-glass grant does not help: the secret ID would outlast it.
+    // Break-glass access does not help: the secret ID would outlast it.
     if ((isSuperuser || caller.isFromSystemIssuer()) && OperatorLockout.isClosedToOperators(view, role.tenant())) {
       throw call.permissions()
           .explainedDenial("an operator cannot create secret IDs in a tenant that is closed to operators");

@@ -40,7 +40,7 @@ public record TrackedIdBlocks(IdBlocks blocks, SubjectLookup subjects, Incidents
   private SubjectLookup.Found resolve(Call call, BlockIdRequest request) throws Exception {
     SubjectLookup.Found found = subjects.find(call, request.id());
     if (found.subject().ids().isEmpty()) {
-      throw Failure.badRequest("name one exact SPIFFE ID, or a certificate's holder as person:NAME or workload:NAME");
+      throw Failure.badRequest("name one exact SPIFFE ID, or a certificate's owner as person:NAME or workload:NAME");
     }
     return found;
   }

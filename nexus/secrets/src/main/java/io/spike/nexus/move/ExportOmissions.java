@@ -45,7 +45,7 @@ final class ExportOmissions {
       losses.add(new Loss("suspension", "the imported tenant is active"));
     }
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
-      losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
+      losses.add(new Loss("break-glass access", "it applies to this cluster only"));
     }
     if (hasBlockedIds) {
       losses.add(new Loss("blocked SPIFFE IDs",

@@ -79,7 +79,7 @@ public final class TenantImport {
       String name = chunk.source().tenant();
       if (!call.permissions().allows(Operation.SECRET_IMPORT, TenantRestore.representativePath("tenants/" + name + "/"),
           store.state())) {
-        call.permissions().deny("the tenant is closed to operators, and there is no grant");
+        call.permissions().deny("the tenant is closed to operators, and has no break-glass access in effect");
       }
       if (store.tenants().number(name).isEmpty() && options.isAdding()) {
         tenants.create(call, name, TenantChange.of(TenantSettings.NONE));

@@ -28,7 +28,7 @@ import java.util.function.BiPredicate;
 /**
  * Watches the secrets in one client's cache, and reports each that a read might no longer return. It asks the authorizer
  * about the current state instead of interpreting events, so it also notices access that ends without an entry, such as an
- * expired break-glass grant. It gives no reason, so a caller cannot tell a missing secret from a forbidden one. Not
+ * expired break-glass period. It gives no reason, so a caller cannot tell a missing secret from a forbidden one. Not
  * thread-safe, except for {@link #close}.
  */
 public final class CacheWatch implements AutoCloseable {

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates the services and HTTP routes for tenants: lifecycle, break-glass grants, folder quotas, restore, export and
+ * Creates the services and HTTP routes for tenants: lifecycle, break-glass access, folder quotas, restore, export and
  * import.
  */
 public final class TenantFeature {

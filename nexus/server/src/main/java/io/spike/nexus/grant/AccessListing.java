@@ -221,7 +221,7 @@ final class AccessListing {
                 ? Match.possible("the login that started it is blocked or gone, but another may have its ID")
                 : new Match(AccessEntry.INACTIVE, "the login that started it is blocked or gone"));
           }
-          return Optional.of(new Match(AccessEntry.INACTIVE, "its holder is no longer in " + group)).filter(
+          return Optional.of(new Match(AccessEntry.INACTIVE, "its subject is no longer in " + group)).filter(
               _ -> !group.isEmpty() && caller.hasConfirmedGroups() && !caller.principal().grantees().contains(group));
         });
   }

@@ -173,7 +173,7 @@ final class GrantPlanner {
     if (!grantee.example().isAuthorizedByPolicies()) {
       return "the subject has a built-in role, which no grant widens or narrows; grant to an ordinary identity";
     }
-    // A break-glass grant would let the evaluator pass a login that loses its access within hours.
+    // Break-glass access would let the evaluator pass a login that loses its access within hours.
     if (targets.isClosed(target) && grantee.example().isFromSystemIssuer()) {
       return "a closed tenant admits no logins of system issuers; grant to a login at the tenant's own issuer";
     }

@@ -38,7 +38,7 @@ final class TenantsInView implements Authorizer.TenantLookup {
         .isPresent();
   }
 
-  /** Whether it is closed to operators, with or without a break-glass grant. */
+  /** Whether it is closed to operators, with or without break-glass access. */
   boolean isClosed(int tenant) {
     return setting(tenant, TenantSetting.CLOSED_TO_OPERATOR) != 0;
   }

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP routes for break-glass grants: temporary superuser access to a tenant that has locked operators out. */
+/** HTTP routes for break-glass access: temporary superuser access to a tenant that has locked operators out. */
 public final class TenantGrantRoutes {
 
   private TenantGrantRoutes() {}
