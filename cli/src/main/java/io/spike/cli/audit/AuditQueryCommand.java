@@ -115,7 +115,7 @@ public final class AuditQueryCommand extends ClusterVerb {
       to.requireInLog(client);
       try (QueryProgress progress = new QueryProgress(console)) {
         if (!file.isEmpty())
-          return prove(client, console, format, query, cosigner, file);
+          return prove(client, console, format, query, progress, cosigner, file);
         return group.isEmpty()
             ? printRecords(client.audit().onPage(progress), console, format, query, limit)
             : printCounts(client.audit().onPage(progress), console, format, query);
@@ -149,10 +149,9 @@ public final class AuditQueryCommand extends ClusterVerb {
   }
 
   private static int prove(SpikeClient client, Console console, Format format, AuditQuery query,
-      WitnessCosigner cosigner,
-      String file) throws CommandException {
+      QueryProgress progress, WitnessCosigner cosigner, String file) throws CommandException {
     AuditGapCollector gaps = new AuditGapCollector();
-    List<AuditRecord> records = QueryProofWriter.write(client, query, gaps, cosigner, file, console);
+    List<AuditRecord> records = QueryProofWriter.write(client, query, gaps, progress, cosigner, file, console);
     RowPrinter rows = newRowPrinter(console, format);
     records.forEach(record -> print(rows, format, record));
     return rows.finish(console, EMPTY_MESSAGE, gaps);

@@ -40,12 +40,11 @@ final class QueryProofWriter {
    * @param gaps collects omissions from the result
    * @return the records, newest first
    */
-  static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, WitnessCosigner cosigner,
-      String file,
-      Console console) throws CommandException {
+  static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, QueryProgress progress,
+      WitnessCosigner cosigner, String file, Console console) throws CommandException {
     if (OutputTarget.isStandardOutput(file))
       throw CommandException.usage("the proof cannot share standard output with the records; name a file.");
-    Audit audit = client.audit().onGap(gaps);
+    Audit audit = client.audit().onGap(gaps).onPage(progress);
     AuditPage page = audit.page(query);
     long first = page.first();
     long last = page.last();
@@ -58,6 +57,11 @@ final class QueryProofWriter {
       first = Math.min(first, record.position().sequence());
       last = Math.max(last, record.position().sequence());
     }
+    if (last - first >= MAX_ENTRIES && last > page.last())
+      throw CommandException
+          .usage("some matching reads reached the log only in entry " + last + ", as a count of repeats."
+              + " A proof is limited to " + MAX_ENTRIES + " entries, so prove entries " + first + " to " + last
+              + " in several parts, with --from and --to.");
     requireProvableRange(first, last);
     if (last > page.last()) {
       // The range now includes entries that arrived during the search, whose records the search missed.

@@ -116,6 +116,22 @@ class RepeatedReadsIT {
   }
 
   @Test
+  void restartedNodeCountsAsSilentWhileSealed() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3)) {
+      AuditCaller other = new AuditCaller(cluster, cluster.client(1, TestCluster.SUPERUSER));
+      other.put(DB, "{'v':'1'}");
+      cluster.stop(0);
+      cluster.leaderAmong(List.of(1, 2));
+      for (int keeper = 0; keeper < cluster.keeperUrls().size(); keeper++) {
+        cluster.stopKeeper(keeper);
+      }
+      cluster.start(0);
+
+      assertThat(reads(other, DB, "").gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.NODE_UNREACHABLE);
+    }
+  }
+
+  @Test
   void lateCountDoesNotTurnLastSeenBack() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);

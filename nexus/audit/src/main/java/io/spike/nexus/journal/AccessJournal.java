@@ -73,7 +73,8 @@ public final class AccessJournal implements Audit.AccessLog {
     if (!access.isCountable() || !task.countsRepeats(record.tenant())) {
       return Optional.of(journal.append(record.tenant(), record.encrypted()));
     }
-    long fingerprint = access.fingerprint();
+    // An erased tenant's name can be used again.
+    long fingerprint = access.fingerprint() + record.tenant();
     Optional<PendingRecord> appended = recentReads.contains(fingerprint, time)
         && journal.tryAppendRepeat(record.tenant(), record.encrypted())
             ? Optional.empty()

@@ -52,7 +52,7 @@ final class JournalFile {
     return new JournalFile(path, now, new RandomAccessFile(path.toFile(), "rw"), 0);
   }
 
-  /** Creates a file that a killed process leaves with all these records, or not at all. */
+  /** Creates a file that a crash leaves with all these records, or not at all. */
   static JournalFile createWhole(Path path, Instant now, List<PendingRecord> records) throws IOException {
     Path temporary = path.resolveSibling(TEMPORARY_NAME);
     RandomAccessFile out = new RandomAccessFile(temporary.toFile(), "rw");
@@ -60,6 +60,8 @@ final class JournalFile {
       out.setLength(0);
       JournalFile file = new JournalFile(path, now, out, 0);
       file.append(records);
+      // After a power failure, a file that ends early could otherwise pass for whole.
+      out.getFD().sync();
       Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
       return file;
     } catch (IOException e) {

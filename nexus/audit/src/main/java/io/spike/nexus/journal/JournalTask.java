@@ -80,8 +80,8 @@ public final class JournalTask implements AutoCloseable {
   private volatile long drainingUntil = System.nanoTime();
   /** The log has this process's committed counts up to this entry. */
   private volatile long countsSequence;
-  /** Null once it has succeeded. Guarded by {@link #submitLock}. */
-  private @Nullable Preparation preparation;
+  /** Null once it has succeeded. Changed under {@link #submitLock}. */
+  private volatile @Nullable Preparation preparation;
 
   /** Work that must see the log before it has any record of this process run. Repeated until it succeeds. */
   @FunctionalInterface
@@ -121,8 +121,9 @@ public final class JournalTask implements AutoCloseable {
   private Set<Integer> flush(boolean closesCounts, Supplier<Instant> deadline) throws Exception {
     submitLock.lockInterruptibly();
     try {
-      if (preparation != null) {
-        preparation.run(this, deadline.get());
+      Preparation pending = preparation;
+      if (pending != null) {
+        pending.run(this, deadline.get());
         preparation = null;
       }
       Set<Integer> repeating = journal.tenantsWithRepeats();
@@ -177,7 +178,8 @@ public final class JournalTask implements AutoCloseable {
 
   /** Commits the open counts, if there are any, and returns an entry up to which the log has them. */
   long closeCounts(Instant deadline) throws Exception {
-    if (journal.hasOpenCounts()) {
+    // Until its first flush, a node may have first reads of an earlier run, or may have lost its journal.
+    if (preparation != null || journal.hasOpenCounts()) {
       flushNow(deadline);
     }
     return countsSequence;

@@ -275,7 +275,8 @@ public final class Authorizer {
   /** The decision for a superuser on the path of a secret or an operation. */
   private AuthorizationDecision authorizeSuperuser(String path) {
     return tenants.isClosedToOperators(path)
-        ? new AuthorizationDecision.Denied("the tenant is closed to operators, and has no break-glass access in effect", false)
+        ? new AuthorizationDecision.Denied("the tenant is closed to operators, and has no break-glass access in effect",
+            false)
         : allowedByRole(Role.SUPERUSER);
   }
 

@@ -8,6 +8,7 @@ import io.spike.nexus.api.spike.IncidentRoutes;
 import io.spike.nexus.api.spike.ReportRoutes;
 import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.incident.IncidentServices;
 import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.access.AccessRules;
@@ -32,11 +33,16 @@ import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates the services and HTTP routes for the event log, proofs, audit queries and reports. */
 public final class AuditFeature {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AuditFeature.class);
 
   final AuditTrail trail;
   private final NodeContext node;
@@ -53,8 +59,14 @@ public final class AuditFeature {
   }
 
   private <Q> SpikeRoute<Q> afterCommit(SpikeRoute<Q> route) {
-    return new SpikeRoute<>(route.endpoint(),
-        route.route().precededBy((call, _) -> trail.commitOpenCounts(call.deadline())));
+    return new SpikeRoute<>(route.endpoint(), route.route().precededBy((call, _) -> {
+      try {
+        var _ = trail.commitOpenCounts(call.deadline());
+      } catch (Failure | TimeoutException e) {
+        // Revoking access matters more. The counts stay in the journals.
+        LOG.warn("open counts of repeated reads were not committed first: {}", e.getMessage());
+      }
+    }));
   }
 
   /** See {@link IncidentServices}. The caller closes the result. */

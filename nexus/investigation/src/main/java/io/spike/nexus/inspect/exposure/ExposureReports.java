@@ -50,7 +50,7 @@ public final class ExposureReports {
     // The other reports have flushed all journals by now.
     return request.path().isEmpty() || isKeyPath(request.path()) || request.withoutOpenCounts()
         ? trail.run(call, query)
-        : trail.runWithOpenCounts(call, request.after(), query);
+        : trail.runWithOpenCounts(call, request.after().equals(REPEAT) ? "" : request.after(), query);
   }
 
   /**

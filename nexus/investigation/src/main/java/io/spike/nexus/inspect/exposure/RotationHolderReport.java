@@ -85,9 +85,14 @@ public final class RotationHolderReport {
       }
       return new RotationHoldersResponse(holders, isIncomplete, null);
     };
-    return trail.run(call, lookup).value().hasUnsettledRotation()
-        ? trail.runWithOpenCounts(call, "", query)
-        : trail.run(call, query);
+    Result<RotationHoldersResponse> known = trail.run(call, query);
+    if (!known.value().holders().isEmpty() || !trail.run(call, lookup).value().hasUnsettledRotation()) {
+      // A waiting controller asks again and again, which must not end all counts each time.
+      return known;
+    }
+    // Each reader's first read is an ordinary record, so a node that is down does not hold up the rotation.
+    var _ = trail.commitOpenCounts(call.deadline());
+    return trail.run(call, query);
   }
 
   /** By full path, for the rule's secret and those with derived keys. */
