@@ -1,17 +1,12 @@
 package io.spike.client;
 
 import io.spike.api.Backoff;
-import io.spike.api.BatchRequest;
-import io.spike.api.BatchResponse;
-import io.spike.api.Consistency;
 import io.spike.api.ErrorCause;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.api.wire.BadMessageException;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.Identity;
@@ -20,23 +15,18 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -109,6 +99,18 @@ final class RetryingCaller implements AutoCloseable {
     return latestPosition.get();
   }
 
+  /** Null if the text is invalid: the position is only informational, and the response is still valid. */
+  @Nullable
+  Position learnPosition(String text) {
+    try {
+      Position seen = Position.parse(text);
+      latestPosition.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
+      return seen;
+    } catch (IllegalArgumentException ignored) {
+      return null;
+    }
+  }
+
   /** Returns the body of the 200 response, or throws {@link SpikeException}. */
   byte[] call(Operation operation, CallOptions options) {
     Call call = newCall(operation, options);
@@ -117,67 +119,7 @@ final class RetryingCaller implements AutoCloseable {
 
   /** Like {@link #call}, with the position of this very response. */
   Response callWithPosition(Operation operation, CallOptions options) {
-    Call call = newCall(operation, options);
-    return new Response(observe(call, call::run), call.position);
-  }
-
-  /** The response to one request of a batch, and whether an earlier attempt of that batch may have taken effect. */
-  record Carried(URI address, BatchResponse.Item response, boolean outcomeUnknown) {}
-
-  /** Sends a batch, and returns its responses in order. */
-  List<Carried> callBatch(BatchRequest batch, CallOptions options) {
-    byte[] request = SecretEndpoints.BATCH.requestCodec().encode(batch);
-    Call call = newCall(new Operation(SecretEndpoints.BATCH, request),
-        new CallOptions(null, options.deadline(), Consistency.LINEARIZABLE, null));
-    byte[] body = EMPTY;
-    try {
-      body = observe(call, call::run);
-      return SecretEndpoints.BATCH.responseCodec().decode(body).responses().stream()
-          .map(item -> new Carried(call.lastAddress, item, call.outcomeUnknown)).toList();
-    } catch (BadMessageException e) {
-      throw call.toException(new AttemptFailure(call.lastAddress, "sent an invalid response: " + e.getMessage(), OK,
-          ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.UNKNOWN, e));
-    } finally {
-      Arrays.fill(request, (byte) 0);
-      Arrays.fill(body, (byte) 0);
-    }
-  }
-
-  /**
-   * Completes a call whose first attempt was part of a batch.
-   *
-   * @param options with the ID that it had there
-   * @param repetitions a permit is held while the call is repeated alone
-   */
-  Response complete(Operation operation, CallOptions options, Carried carried, Semaphore repetitions) {
-    BatchResponse.Item item = carried.response;
-    Call call = newCall(operation, options);
-    if (item.status() == OK) {
-      call.learnPosition(item.headers().getOrDefault(Headers.POSITION, ""));
-      return new Response(item.body(), call.position);
-    }
-    Map<String, List<String>> headers = new HashMap<>();
-    item.headers().forEach((name, value) -> headers.put(name, List.of(value)));
-    AttemptFailure failure = AttemptFailures.errorResponse(carried.address, (int) item.status(),
-        HttpHeaders.of(headers, (name, value) -> true), item.body());
-    call.outcomeUnknown = carried.outcomeUnknown || failure.retryDecision() == RetryDecision.UNKNOWN;
-    if (failure.retryDecision() == RetryDecision.FINAL && !failure.isInvalidToken()
-        && failure.code() != ErrorCode.TENANT_RATE_REACHED)
-      throw call.toException(failure);
-    return callAlone(operation, options, call.outcomeUnknown, repetitions);
-  }
-
-  /** For a call that a batch does not carry. It waits for the tenant's rate limit, which a batch reaches much sooner than single calls. */
-  Response callAlone(Operation operation, CallOptions options, boolean outcomeUnknown, Semaphore permits) {
-    permits.acquireUninterruptibly();
-    try {
-      Call call = newCall(operation, options);
-      call.outcomeUnknown = outcomeUnknown;
-      call.waitsForRateLimit = true;
-      return new Response(observe(call, call::run), call.position);
-    } finally {
-      permits.release();
-    }
+    return newCall(operation, options).send();
   }
 
   /** For a background stream, whose duration and cancellation would distort the application's metrics. */
@@ -185,7 +127,7 @@ final class RetryingCaller implements AutoCloseable {
     newCall(operation, CallOptions.DEFAULT).run();
   }
 
-  private Call newCall(Operation operation, CallOptions options) {
+  Call newCall(Operation operation, CallOptions options) {
     String requestId = options.requestId();
     if (requestId == null)
       requestId = newRequestId();
@@ -263,7 +205,7 @@ final class RetryingCaller implements AutoCloseable {
   }
 
   /** The state of one call. */
-  private final class Call {
+  final class Call {
 
     private final Operation operation;
     private final String requestId;
@@ -341,6 +283,26 @@ final class RetryingCaller implements AutoCloseable {
           failures.putLast(address, failure);
         lastFailure = mostInformativeFailure();
       }
+    }
+
+    Response send() {
+      return new Response(observe(this, this::run), position);
+    }
+
+    /** Continues after an attempt that was made elsewhere. It waits for the tenant's rate limit, which a batch reaches soon. */
+    Call resume(boolean isOutcomeUnknown) {
+      outcomeUnknown = isOutcomeUnknown;
+      waitsForRateLimit = true;
+      return this;
+    }
+
+    URI lastAddress() {
+      return lastAddress;
+    }
+
+    /** Whether an attempt may have taken effect without a response. */
+    boolean isOutcomeUnknown() {
+      return outcomeUnknown;
     }
 
     /** Operators use the upgrade routes while only some nodes have them. Returns whether to try another node. */
@@ -492,8 +454,8 @@ final class RetryingCaller implements AutoCloseable {
       nodeSelector.recordResponse(address);
       response.headers().firstValue(Headers.LEADER).ifPresent(nodeSelector::learnLeader);
       response.headers().firstValue(Headers.MEMBERS).ifPresent(nodeSelector::learnMembers);
-      position = null;
-      response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
+      String seen = response.headers().firstValue(Headers.POSITION).orElse("");
+      position = seen.isEmpty() ? null : learnPosition(seen);
       return response.statusCode() == OK
           ? new Result(response.body(), null)
           : new Result(EMPTY,
@@ -528,18 +490,7 @@ final class RetryingCaller implements AutoCloseable {
       return deadlineNanos - System.nanoTime();
     }
 
-    private void learnPosition(String text) {
-      try {
-        Position seen = Position.parse(text);
-        position = seen;
-        latestPosition.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
-      } catch (IllegalArgumentException ignored) {
-        // The position is only informational; the response is still valid.
-        return;
-      }
-    }
-
-    private SpikeException toException(@Nullable AttemptFailure failure) {
+    SpikeException toException(@Nullable AttemptFailure failure) {
       AttemptFailure lastFailure = failure != null
           ? failure
           : new AttemptFailure(settings.addresses().getFirst(), "was not contacted", 0, ErrorCode.GEN_GENERAL_FAILURE,
