@@ -94,6 +94,11 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
     return within.isEmpty() || within.stream().anyMatch(folder -> isWithin(secret, folder));
   }
 
+  /** Like {@link #includes}, but also true for a folder, written with its slash, in which something is selected. */
+  public boolean reaches(String path) {
+    return includes(path) || (path.endsWith("/") && within.stream().anyMatch(selected -> selected.startsWith(path)));
+  }
+
   /** Whether a path is the other one, or is in that folder. */
   public static boolean isWithin(String path, String folder) {
     return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");

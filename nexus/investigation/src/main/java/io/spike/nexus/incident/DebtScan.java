@@ -81,7 +81,7 @@ final class DebtScan {
       }
       StoredIncident incident = records.load(id);
       if (!request.within().isEmpty() && canScanInPart(incident)) {
-        reviews.add(reviewOf(scan(incident, depth, item -> affects(item, request), request::includes)));
+        reviews.add(reviewOf(scan(incident, depth, item -> affects(item, request), request::reaches)));
         continue;
       }
       boolean wasScanned = incident.wasScanned();

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Finds who can read a secret, and whether that may include an incident's subject. Not thread-safe. */
 final class PlaceReaders {
@@ -33,6 +34,7 @@ final class PlaceReaders {
   private final AccessEvaluator evaluator;
   private final ReaderNames names;
   private final Map<String, WhoCanAnswer> byPath = new HashMap<>();
+  private @Nullable List<KnownIdentities.Identity> known;
 
   /** @param rows the incident's items, by ID */
   PlaceReaders(ScanContext scan, Map<Long, IncidentItem> rows, AccessRules rules, Call call, ReadView view) {
@@ -48,7 +50,10 @@ final class PlaceReaders {
   private WhoCanAnswer readersOf(String path) throws Exception {
     WhoCanAnswer readers = byPath.get(path);
     if (readers == null) {
-      readers = new WhoCanReport(scan.services().trail(), rules).query(call, path, Permission.GET)
+      if (known == null) {
+        known = rules.identities(call, view, scan.indexReader()).all();
+      }
+      readers = new WhoCanReport(scan.services().trail(), rules).query(call, path, Permission.GET, known)
           .execute(scan.indexReader(), view);
       byPath.put(path, readers);
     }

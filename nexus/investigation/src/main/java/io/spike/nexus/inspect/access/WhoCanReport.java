@@ -43,11 +43,14 @@ public final class WhoCanReport {
   /** At the call's point in time: the identities seen so far, and the patterns and login roles that admit others. */
   public Result<WhoCanAnswer> find(Call call, String path, Permission permission) throws Exception {
     call.permissions().requireWithinScope(path);
-    return trail.runAsOf(call, query(call, path, permission));
+    return trail.runAsOf(call,
+        (indexReader, view) -> query(call, path, permission, rules.identities(call, view, indexReader).all())
+            .execute(indexReader, view));
   }
 
-  /** The same inside another query, for a path within the caller's scope. */
-  public AuditTrail.Query<WhoCanAnswer> query(Call call, String path, Permission permission) {
+  /** The same inside another query, for a path within the caller's scope. Many paths can share the known identities. */
+  public AuditTrail.Query<WhoCanAnswer> query(Call call, String path, Permission permission,
+      List<KnownIdentities.Identity> known) {
     List<AccessRequest> requests = Stream.concat(Stream.of(permission), reportedParts(permission))
         .flatMap(each -> AccessRequest.exercising(each, path).stream()).toList();
     return (indexReader, view) -> {
@@ -56,7 +59,7 @@ public final class WhoCanReport {
       long epoch = view.position().clusterEpoch();
       AccessEvaluator evaluator = rules.evaluator(call, view).countingOnDemand();
       List<WhoCanAnswer.Able> identities = new ArrayList<>();
-      for (KnownIdentities.Identity identity : rules.identities(call, view, indexReader).all()) {
+      for (KnownIdentities.Identity identity : known) {
         identity.principals().stream().map(principal -> evaluator.decide(principal, requests))
             .filter(Verdict::isGranted).min(Comparator.comparing(verdict -> !limitation(permission, verdict).isEmpty()))
             .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(),

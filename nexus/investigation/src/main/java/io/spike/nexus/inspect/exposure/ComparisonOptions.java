@@ -13,14 +13,15 @@ import java.util.function.Predicate;
  * @param countsSettings whether a match on an ordinary setting is like any other
  * @param isAboutOneSecret whether all searches start from one secret; they then cover all versions that other secrets
  *     keep, and not only those that they serve
- * @param listsCopiesIn the full paths at which to look for copies
+ * @param listsCopiesIn the full paths at which to look for copies; it must also accept {@code tenants/NAME/} to look in
+ *     that tenant
  */
 record ComparisonOptions(long asCurrent, List<String> ignoredKeys, BiPredicate<String, String> disregardsMark,
     boolean countsSettings, boolean isAboutOneSecret, Predicate<String> listsCopiesIn) {
 
   static ComparisonOptions of(SecretUsesRequest request) {
     return new ComparisonOptions(request.asCurrent(), request.ignoreKeys(), (_, _) -> request.allKeys(),
-        request.allKeys(), !request.path().isEmpty(), request::includes);
+        request.allKeys(), !request.path().isEmpty(), request::reaches);
   }
 
   static ComparisonOptions ofScan(BiPredicate<String, String> disregardsMark, Predicate<String> listsCopiesIn) {

@@ -31,6 +31,7 @@ final class CopyFinder {
   /** Matches on settings are only counted, which is not worth decrypting much of the store. */
   private static final int MAX_SETTING_MATCHES = 500;
 
+  private final EventStore store;
   private final ValueIndex index;
   private final ComparisonRules rules;
   private final SecretLookup secrets;
@@ -40,6 +41,7 @@ final class CopyFinder {
   private final SearchCoverage coverage;
   private final Map<Lookup, Holders> holdersByLookup = new HashMap<>();
   private final Map<Long, Optional<VersionAt>> eligibleVersions = new HashMap<>();
+  private final Map<Integer, Boolean> searchedTenants = new HashMap<>();
   private final Set<Long> settingMatches = new HashSet<>();
 
   /**
@@ -60,6 +62,7 @@ final class CopyFinder {
 
   CopyFinder(EventStore store, ValueIndex index, ComparisonRules rules, SecretLookup secrets, CopyGaps gaps,
       ComparisonOptions options) {
+    this.store = store;
     this.index = index;
     this.rules = rules;
     this.secrets = secrets;
@@ -81,6 +84,12 @@ final class CopyFinder {
   }
 
   private Optional<VersionAt> eligibleVersion(Candidate candidate) {
+    // A common value has holders in every tenant, whose paths would otherwise all be decrypted.
+    if (!searchedTenants.computeIfAbsent(candidate.origin().tenant(), tenant -> store.tenants().name(tenant)
+        .filter(name -> !name.isEmpty()).map(name -> options.listsCopiesIn().test("tenants/" + name + "/"))
+        .orElse(true))) {
+      return Optional.empty();
+    }
     return eligibleVersions.computeIfAbsent(candidate.sequence(),
         sequence -> Optional.of(secrets.writtenAt(sequence)).filter(each -> options.listsCopiesIn().test(each.path()))
             .filter(each -> options.isAboutOneSecret()

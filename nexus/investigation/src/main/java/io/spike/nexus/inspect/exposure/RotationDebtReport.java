@@ -45,8 +45,12 @@ final class RotationDebtReport {
     List<String> paths = view.firstPaths(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0", MAX_SECRETS);
     long started = System.nanoTime();
     int scanned = 0;
-    page.prefetchUses(paths);
-    for (String path : paths) {
+    for (int i = 0; i < paths.size(); i++) {
+      String path = paths.get(i);
+      // In chunks, because the page can end early.
+      if (i % MIN_SECRETS == 0) {
+        page.prefetchUses(paths.subList(i, Math.min(paths.size(), i + MIN_SECRETS)));
+      }
       // Any other secret can be the source of a copy in a requested one.
       boolean isRequested = page.request.includes(path);
       if (!isRequested && !page.request.followsCopies()) {
