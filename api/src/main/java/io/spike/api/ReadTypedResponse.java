@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param data a JSON object as it was written, without whitespace; null for a version without values
  * @param err null on success
  * @param hasCustomMetadata whether the secret has custom metadata, which this response omits
+ * @param newest whether no later version exists, not even a deleted one; earlier releases omit it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
 public record ReadTypedResponse(SecretInfo secret, @JsonField(kind = "JSON_OBJECT") byte @Nullable [] data,
-    @Nullable ErrorCode err, @OmitEmpty boolean hasCustomMetadata) implements AutoCloseable {
+    @Nullable ErrorCode err, @OmitEmpty boolean hasCustomMetadata, @OmitEmpty boolean newest) implements AutoCloseable {
 
   @Override
   public void close() {

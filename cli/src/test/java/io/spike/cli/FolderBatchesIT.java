@@ -9,6 +9,7 @@ import io.spike.api.BatchResponse;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.WriteJsonRequest;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
@@ -70,6 +71,10 @@ class FolderBatchesIT {
             item(Routes.SECRETS_JSON_WRITE, "w1", "1", ",'data':{}"),
             item(Routes.SECRETS_JSON_WRITE, "w2", "0", ",'data':{},'cas':9"))).containsExactly(200L, 401L, 409L);
       }
+      BatchRequest.Item policies = new BatchRequest.Item(PolicyEndpoints.LIST_TENANT_POLICIES.target(), Map.of(),
+          ("{\"tenant\":\"" + tenant + "\"}").getBytes(UTF_8));
+      assertThat(statuses(user, policies)).containsExactly(401L);
+      assertThat(statuses(nexus.admin, policies)).containsExactly(200L);
       assertThatThrownBy(() -> statuses(user, item(Routes.SECRETS_BATCH, "b", "0", ""))).hasMessageContaining("alone");
     }
 

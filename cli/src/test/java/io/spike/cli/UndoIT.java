@@ -143,6 +143,17 @@ class UndoIT {
   }
 
   @Test
+  void rollbackOfBatchedMoveKeepsOnlyCopyOfEachLostSource() {
+    put("old/a/db=1", "old/b/db=2", "old/c/db=3", "old/d/db=4", "old/e/db=5");
+    String undo = printedCommand(run(0, "secret move -r ~old ~new")) + " --yes";
+    nexus.run("secret destroy " + folder + "old/c/db --all", "secret destroy " + folder + "old/d/db --all");
+
+    run(5, undo);
+    assertThat(read("new/a/db", "new/b/db", "new/c/db", "new/d/db", "new/e/db")).containsExactly("404", "404", "3", "4",
+        "404");
+  }
+
+  @Test
   void rollbackReachesVaultClientsAfterBadVersionWasRemoved() {
     put("deleted=1", "destroyed=1");
     String before = position();

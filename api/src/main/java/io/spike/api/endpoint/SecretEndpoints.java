@@ -229,22 +229,30 @@ public final class SecretEndpoints {
       .fromNearestNode();
 
   /**
-   * Send many requests at once: reads and writes of JSON and typed secrets and of metadata, details, deletes and undeletes.
+   * Send many requests at once: reads and writes of JSON and typed secrets and of metadata, details, deletes and undeletes,
+   * and the requests with which {@code spike config} and {@code spike tenancy check} examine a tenant.
    * Each is authorized, limited, audited and retried like a request of its own, and they succeed or fail independently. Once the
    * values in the response exceed 4 MiB, further reads get 503 {@code overloaded}; repeat those alone.
    */
   public static final Endpoint<BatchRequest, BatchResponse> BATCH = Endpoint
       .write(Routes.SECRETS_BATCH, BatchRequest.class, BatchResponse.class, "capabilities read");
 
-  private static final Set<String> BATCHED_ROUTES = Stream
-      .of(READ_JSON, WRITE_JSON, WRITE_SECRET, READ_TYPED, WRITE_TYPED, READ_METADATA, WRITE_METADATA, SECRET_DETAILS,
-          DELETE_VERSIONS, UNDELETE_VERSIONS)
-      .map(Endpoint::target).collect(Collectors.toUnmodifiableSet());
+  /** A class of its own, so that a command without batches does not load the other endpoints. */
+  private static final class Batched {
+    static final Set<String> TARGETS = Stream
+        .of(READ_JSON, WRITE_JSON, WRITE_SECRET, READ_TYPED, WRITE_TYPED, READ_METADATA, WRITE_METADATA, SECRET_DETAILS,
+            DELETE_VERSIONS, UNDELETE_VERSIONS, PolicyEndpoints.LIST_TENANT_POLICIES, PolicyEndpoints.PREVIEW_GRANT,
+            PolicyEndpoints.EXPLAIN,
+            AuthEndpoints.LIST_ISSUERS, MountEndpoints.LIST_MOUNTS, CipherEndpoints.LIST_TRANSIT_KEYS,
+            TenantEndpoints.LIST_SCOPES, RotationEndpoints.LIST_ROTATIONS, AuditEndpoints.GET_NON_SECRET_KEYS,
+            AuditEndpoints.AUDIT_RECORDING, AuditEndpoints.AUDIT_RETENTION)
+        .map(Endpoint::target).collect(Collectors.toUnmodifiableSet());
+  }
 
   private SecretEndpoints() {}
 
   /** Whether {@link #BATCH} accepts requests with this path and query. */
   public static boolean isBatched(String target) {
-    return BATCHED_ROUTES.contains(target);
+    return Batched.TARGETS.contains(target);
   }
 }

@@ -6,6 +6,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.audit.RowPrinter;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -80,7 +81,10 @@ final class AccessList extends ClusterVerb {
         : new ListAccessRequest("", first, /* allHolders= */ format == Format.CSV);
     Renderer renderer = new Renderer(console.out(), format);
     return client -> {
-      ListAccessResponse response = client.call(PolicyEndpoints.LIST_ACCESS, request);
+      ListAccessResponse response;
+      try (Progress _ = Progress.start(console, "searching")) {
+        response = client.call(PolicyEndpoints.LIST_ACCESS, request);
+      }
       if (format == Format.CSV)
         AccessCsv.print(renderer, request.subject(), response);
       else

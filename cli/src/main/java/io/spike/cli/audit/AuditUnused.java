@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import io.spike.api.UnusedAnswer;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -32,7 +33,10 @@ public final class AuditUnused extends ClusterVerb {
     TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
-      UnusedAnswer unused = client.audit().onGap(gaps).unused(timeRange.since());
+      UnusedAnswer unused;
+      try (Progress _ = Progress.start(console, "searching")) {
+        unused = client.audit().onGap(gaps).unused(timeRange.since());
+      }
       RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "what", "name", "written", "used");
       unused.secrets().forEach(each -> rows.printRow("secret", each.name(), each.written(), each.used()));
       unused.policies().forEach(each -> rows.printRow("policy", each.name(), each.written(), each.used()));

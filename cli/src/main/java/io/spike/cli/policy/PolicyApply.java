@@ -123,7 +123,7 @@ public final class PolicyApply extends ClusterVerb {
   private static int simulate(SpikeClient client, ParsedArguments parsed, Console console,
       Collection<PutPolicyRequest> written, List<ObjectChange> deletions, AuditGapCollector gaps)
       throws CommandException {
-    PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, List.copyOf(written),
+    PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, console, List.copyOf(written),
         deletions.stream().map(ObjectChange::name).toList(), PolicyChangeSimulator.since(parsed), gaps);
     PolicyChangeSimulator.printMatches(console, Format.HUMAN, simulation.matches());
     return PolicyChangeSimulator.print(console, Format.HUMAN, simulation.effects(), gaps);

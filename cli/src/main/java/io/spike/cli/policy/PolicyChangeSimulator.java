@@ -11,6 +11,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -57,23 +58,27 @@ final class PolicyChangeSimulator {
   /** What the written policies match now, and what would change for recorded requests. */
   record Simulation(List<PolicyMatches> matches, List<Effect> effects) {}
 
-  static Simulation fetch(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,
+  static Simulation fetch(SpikeClient client, Console console, List<PutPolicyRequest> written, List<String> deleted,
+      Instant since,
       AuditGapCollector gaps) {
     List<PolicyMatches> matches = new ArrayList<>();
     Map<List<Object>, Effect> all = new LinkedHashMap<>();
     SimulateRequest request = new SimulateRequest(written, deleted, since, "");
-    while (true) {
-      SimulateAnswer page = client.reports().simulate(request);
-      for (Effect effect : page.effects()) {
-        all.merge(List.of(effect.actor(), effect.operation(), effect.path()), effect,
-            (newer, older) -> new Effect(newer.gains(), newer.actor(), newer.operation(), newer.path(), newer.rule(),
-                newer.count() + older.count(), newer.last()));
+    try (Progress progress = Progress.start(console, "replaying requests", "pages", 0)) {
+      while (true) {
+        SimulateAnswer page = client.reports().simulate(request);
+        for (Effect effect : page.effects()) {
+          all.merge(List.of(effect.actor(), effect.operation(), effect.path()), effect,
+              (newer, older) -> new Effect(newer.gains(), newer.actor(), newer.operation(), newer.path(), newer.rule(),
+                  newer.count() + older.count(), newer.last()));
+        }
+        progress.advance(1);
+        matches.addAll(page.matches());
+        page.gaps().forEach(gaps);
+        if (page.next().isEmpty())
+          return new Simulation(matches, List.copyOf(all.values()));
+        request = new SimulateRequest(written, deleted, since, page.next());
       }
-      matches.addAll(page.matches());
-      page.gaps().forEach(gaps);
-      if (page.next().isEmpty())
-        return new Simulation(matches, List.copyOf(all.values()));
-      request = new SimulateRequest(written, deleted, since, page.next());
     }
   }
 

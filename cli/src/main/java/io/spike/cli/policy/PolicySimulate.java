@@ -57,7 +57,8 @@ public final class PolicySimulate extends ClusterVerb {
     Instant since = PolicyChangeSimulator.since(parsed);
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
-      PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, written, deleted, since, gaps);
+      PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, console, written, deleted,
+          since, gaps);
       // Released scripts read every line of JSON as an effect.
       if (format == Format.HUMAN || parsed.has(MATCHES))
         PolicyChangeSimulator.printMatches(console, format, simulation.matches());

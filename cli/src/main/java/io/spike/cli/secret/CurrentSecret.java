@@ -23,8 +23,10 @@ import java.util.Optional;
  * A secret's current version with its attributes. Closing it wipes the values.
  *
  * @param data an object; empty for a version without values
+ * @param isNewest false if reads may have {@linkplain #fallsBack fallen back} to this version
  */
-public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMetadata) implements AutoCloseable {
+public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMetadata,
+    boolean isNewest) implements AutoCloseable {
 
   private static final ReadMetadataResponse ABSENT = new ReadMetadataResponse(0, 0, SecretSettings.NONE,
       new SecretInfo("", 0, SecretInfo.ABSENT, SecretAttributes.NONE, Instant.EPOCH, Instant.EPOCH, null), null);
@@ -33,7 +35,7 @@ public record CurrentSecret(SecretInfo info, RawJson data, boolean hasCustomMeta
   public static Optional<CurrentSecret> read(SpikeClient client, String path) throws CommandException {
     return fetch(client, path).map(response -> new CurrentSecret(response.secret(),
         RawJson.of(Objects.requireNonNullElseGet(response.data(), () -> RawJson.object(Map.of()))),
-        response.hasCustomMetadata()));
+        response.hasCustomMetadata(), response.newest()));
   }
 
   /** The response behind {@link #read}. The caller wipes its data. */

@@ -2,6 +2,8 @@ package io.spike.cli.secret;
 
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
@@ -48,23 +50,28 @@ final class ExposureWarnings {
   }
 
   /** Call it before these secrets are deleted. One report covers them all. */
-  static List<String> ofDeletedSecrets(SpikeClient client, Set<String> paths) {
-    return checkAll(client, paths, REVOKE_ADVICE);
+  static List<String> ofDeletedSecrets(SpikeClient client, Console console, Set<String> paths) {
+    return checkAll(client, console, paths, REVOKE_ADVICE);
   }
 
   /** Call it after these secrets were restored. */
-  static List<String> ofRestoredSecrets(SpikeClient client, Set<String> paths) {
+  static List<String> ofRestoredSecrets(SpikeClient client, Console console, Set<String> paths) {
     return mayCheck(client)
-        ? checkAll(client, paths, "; rotate them")
+        ? checkAll(client, console, paths, "; rotate them")
         : List.of("the restored values were not checked for exposure; an auditor can run 'spike audit rotation-debt'");
   }
 
-  private static List<String> checkAll(SpikeClient client, Set<String> paths, String advice) {
-    try {
+  private static List<String> checkAll(SpikeClient client, Console console, Set<String> paths, String advice) {
+    String folder = paths.size() == 1
+        ? paths.iterator().next()
+        : FolderOperations.commonFolder(paths).replaceFirst("/$", "");
+    try (Progress _ = Progress.start(console, "checking for exposed values")) {
       Set<String> gaps = new TreeSet<>();
       List<String> warnings = new ArrayList<>();
       client.audit().onGap(gap -> gaps.add(gap.reason()))
-          .uses(new SecretUsesRequest("", "", null, null, "").withinPaths(commonFolder(paths))).stream()
+          .uses(
+              new SecretUsesRequest("", "", null, null, "").withinPaths(folder.isEmpty() ? List.of() : List.of(folder)))
+          .stream()
           .filter(use -> paths.contains(use.path()))
           .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,
               Collectors.mapping(SecretUse::actor, Collectors.toSet())))
@@ -81,16 +88,6 @@ final class ExposureWarnings {
     } catch (SpikeException e) {
       return List.of("the values were not checked for exposure (" + e.getMessage() + ")");
     }
-  }
-
-  /** The deepest folder that has all the paths; empty if that is the root. */
-  private static List<String> commonFolder(Set<String> paths) {
-    String folder = paths.stream().findAny().orElse("");
-    for (String path : paths) {
-      while (!folder.isEmpty() && !SecretUsesRequest.isWithin(path, folder))
-        folder = folder.substring(0, Math.max(0, folder.lastIndexOf('/')));
-    }
-    return folder.isEmpty() ? List.of() : List.of(folder);
   }
 
   private static Optional<String> check(SpikeClient client, String path, String values, String advice) {

@@ -4,6 +4,7 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.secret.DeletionId;
 import io.spike.api.text.ShellWord;
+import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -41,7 +42,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
       }
     }
     if (ExposureWarnings.mayCheck(client))
-      ExposureWarnings.ofDeletedSecrets(client, Set.copyOf(paths)).forEach(console::notice);
+      ExposureWarnings.ofDeletedSecrets(client, console, Set.copyOf(paths)).forEach(console::notice);
     if (parsed.has(FolderOperations.DRY_RUN)) {
       paths.forEach(path -> console.out().println("would delete " + path));
       return ExitCode.OK;
@@ -51,7 +52,7 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
       return ExitCode.OK;
     DeletionId deletion = deleted.isEmpty()
         ? DeletionId.randomForFolder(prefix)
-        : FolderDeletionIds.choose(client, prefix, paths);
+        : FolderDeletionIds.choose(client, console, prefix, paths);
     // Printed first, because someone who notices the mistake interrupts the command.
     if (!paths.isEmpty())
       UndoAdvice.print(parsed, console,

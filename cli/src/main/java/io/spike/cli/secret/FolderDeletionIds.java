@@ -4,6 +4,7 @@ import io.spike.api.AsOf;
 import io.spike.api.UndoPlanRequest;
 import io.spike.api.UndoStep;
 import io.spike.api.secret.DeletionId;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.Comparator;
@@ -21,9 +22,11 @@ final class FolderDeletionIds {
    *
    * @param paths the secrets that are about to be deleted
    */
-  static DeletionId choose(SpikeClient client, String prefix, List<String> paths) throws CommandException {
+  static DeletionId choose(SpikeClient client, Console console, String prefix, List<String> paths)
+      throws CommandException {
     List<UndoStep> deleted = UndoPlan
-        .fetch(client, List.of(prefix), new UndoPlanRequest(prefix, true, "", "", "", false, "")).steps().stream()
+        .fetch(client, console, List.of(prefix), new UndoPlanRequest(prefix, true, "", "", "", false, "")).steps()
+        .stream()
         .filter(step -> new DeletionId(step.deletion()).isOfFolder(prefix)).toList();
     UndoStep last = deleted.stream().max(Comparator.comparing(UndoStep::before)).orElse(null);
     if (last == null || last.status() == UndoStep.Status.DONE)

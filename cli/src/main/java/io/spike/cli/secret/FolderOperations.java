@@ -12,6 +12,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -97,6 +98,17 @@ public final class FolderOperations {
     if (skipped > 0)
       console.notice("not " + action + " " + formatSecretCount(skipped) + " in " + PendingPaths.FOLDER
           + ", where the rotation controller keeps pending values");
+  }
+
+  /** The prefix of the deepest folder that has all the paths; empty for the root. */
+  static String commonFolder(Collection<String> paths) {
+    String folder = paths.stream().findAny().orElse("");
+    folder = folder.substring(0, folder.lastIndexOf('/') + 1);
+    for (String path : paths) {
+      while (!path.startsWith(folder))
+        folder = folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1);
+    }
+    return folder;
   }
 
   /** A request ID identifies one write, and these commands make several. */

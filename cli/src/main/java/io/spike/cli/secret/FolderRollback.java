@@ -58,6 +58,6 @@ final class FolderRollback {
         parsed.has(UNTIL) ? ReadArguments.parseAsOf(parsed, UNTIL).toString() : "", parsed.value(ACTOR, ""),
         parsed.has(OVERWRITE), "");
     return client -> new UndoRun(client, parsed, console, "use " + OVERWRITE + " to roll them back too")
-        .run(UndoPlan.fetch(client, prefixes, request).keepingOnlyCopies(), prefixes, request);
+        .run(UndoPlan.fetch(client, console, prefixes, request).keepingOnlyCopies(), prefixes, request);
   }
 }

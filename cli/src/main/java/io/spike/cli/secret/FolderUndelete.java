@@ -42,7 +42,7 @@ record FolderUndelete(UndoPlanRequest request, ParsedArguments parsed, Console c
 
   @Override
   public int run(SpikeClient client) throws CommandException {
-    UndoPlan plan = UndoPlan.fetch(client, List.of(request.prefix()), request);
+    UndoPlan plan = UndoPlan.fetch(client, console, List.of(request.prefix()), request);
     return new UndoRun(client, parsed, console, "undelete and roll back their versions with -v")
         .run(parsed.has(SINCE) ? plan : selectDeletion(plan), List.of(request.prefix()), request);
   }

@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.api.CopyPlanRequest;
 import io.spike.api.CopyStep;
 import io.spike.api.ListKeysResponse;
+import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.UndoAdvice;
 import io.spike.cli.line.CommandException;

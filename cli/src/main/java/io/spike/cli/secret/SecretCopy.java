@@ -5,6 +5,7 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.secret.DeletionId;
 import io.spike.api.secret.Validation;
 import io.spike.api.text.ShellWord;
+import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -159,10 +160,7 @@ public final class SecretCopy extends ClusterVerb {
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     DeletionId deletion = DeletionId.random();
     List<CopyStep> done = new ArrayList<>();
-    // Exposure reports and undo recognize a move by a write that its delete follows directly.
-    BatchedTasks tasks = isMove
-        ? new BatchedTasks(client, console, "moving", "secrets", 1)
-        : new BatchedTasks(client, console, "copying");
+    BatchedTasks tasks = new BatchedTasks(client, console, isMove ? "moving" : "copying");
     try {
       tasks.map(steps, (batching, step) -> dryRun ? step : carryOut(new CopyRun(batching, step), deletion, console),
           step -> {
@@ -185,9 +183,10 @@ public final class SecretCopy extends ClusterVerb {
   }
 
   private CopyStep carryOut(CopyRun run, DeletionId deletion, Console console) throws CommandException {
-    run.copy(console);
     if (isMove)
-      run.deleteSource(deletion);
+      run.move(deletion, console);
+    else
+      run.copy(console);
     return run.step();
   }
 

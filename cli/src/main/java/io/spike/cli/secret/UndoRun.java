@@ -7,6 +7,7 @@ import io.spike.api.UndoStep.Status;
 import io.spike.api.access.EscapedIds;
 import io.spike.api.secret.DeletionId;
 import io.spike.api.text.ShellWord;
+import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -53,8 +54,13 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
       undone = applyAll(keepUnchanged(ready, prefixes, selection));
       console.out().println("Undid the changes to " + undone + " of "
           + FolderOperations.formatSecretCount(open.steps().size()) + ".");
-      ExposureWarnings.ofRestoredSecrets(client, ready.stream().map(UndoStep::path).collect(Collectors.toSet()))
-          .forEach(console::notice);
+      // Undoing a creation restores nothing.
+      Set<String> restored = ready.stream()
+          .filter(step -> step.write() != 0 || !step.undelete().isEmpty() || !step.delete().contains(1L))
+          .map(UndoStep::path)
+          .collect(Collectors.toSet());
+      if (!restored.isEmpty())
+        ExposureWarnings.ofRestoredSecrets(client, console, restored).forEach(console::notice);
     }
     return undone == open.steps().size() && plan.unchecked().isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
   }
@@ -102,7 +108,7 @@ record UndoRun(SpikeClient client, ParsedArguments parsed, Console console, Stri
       throws CommandException {
     if (parsed.has(Confirmation.YES) || steps.stream().allMatch(step -> step.undelete().isEmpty()))
       return steps;
-    Set<UndoStep> current = Set.copyOf(UndoPlan.fetch(client, prefixes, selection).steps());
+    Set<UndoStep> current = Set.copyOf(UndoPlan.fetch(client, console, prefixes, selection).steps());
     steps.stream().filter(step -> !current.contains(step))
         .forEach(step -> console.notice("skipping " + step.path() + ": it has changed since the preview"));
     return steps.stream().filter(current::contains).toList();

@@ -2,6 +2,9 @@ package io.spike.cli.tenancy;
 
 import io.spike.api.LintAnswer.Finding;
 import io.spike.api.TenantDetails;
+import io.spike.cli.command.BatchedTasks;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,12 +19,18 @@ final class StoreChecks {
 
   private StoreChecks() {}
 
-  static List<CheckResult> run(SpikeClient client, String trustDomain, int level) {
+  static List<CheckResult> run(SpikeClient client, Console console, String trustDomain, int level)
+      throws CommandException {
     // An erased tenant serves no requests and cannot be changed.
     List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))
         .toList();
-    StoreIsolationCheck.StoreState storeState = new StoreIsolationCheck.StoreState(client, trustDomain, tenants,
-        findings(client, tenants));
+    List<Finding> findings = findings(client, console, tenants);
+    List<String> foreignAccess = new ArrayList<>();
+    BatchedTasks.ofTenants(client, console, "probing").map(tenants,
+        (batching, tenant) -> new ForeignAccessProbe(batching, trustDomain, tenants).findViolations(tenant),
+        foreignAccess::addAll);
+    StoreIsolationCheck.StoreState storeState = new StoreIsolationCheck.StoreState(client, tenants, findings,
+        foreignAccess);
     Stream<CheckResult> results = Arrays.stream(StoreIsolationCheck.values()).filter(check -> check.level() <= level)
         .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.findViolations(storeState),
             check.advice()));
@@ -37,14 +46,15 @@ final class StoreChecks {
   }
 
   /** Lint findings for the system's policies and, labelled by tenant, for each unsealed tenant's. */
-  private static List<Finding> findings(SpikeClient client, List<TenantDetails> tenants) {
+  private static List<Finding> findings(SpikeClient client, Console console, List<TenantDetails> tenants)
+      throws CommandException {
     List<Finding> findings = new ArrayList<>(client.lint("", List.of()).findings());
-    for (TenantDetails tenant : tenants) {
-      if (isSealed(tenant))
-        continue;
-      client.lint(tenant.name(), List.of()).findings().forEach(finding -> findings
-          .add(new Finding(finding.policy() + " of " + tenant.name(), finding.rule(), finding.text())));
-    }
+    BatchedTasks.ofTenants(client, console, "linting").map(
+        tenants.stream().filter(tenant -> !isSealed(tenant)).toList(),
+        (batching, tenant) -> batching.lint(tenant.name(), List.of()).findings().stream()
+            .map(finding -> new Finding(finding.policy() + " of " + tenant.name(), finding.rule(), finding.text()))
+            .toList(),
+        findings::addAll);
     return findings;
   }
 }

@@ -1,20 +1,12 @@
 package io.spike.cli.tenancy;
 
-import io.spike.api.ExplainRequest;
 import io.spike.api.LintAnswer.Finding;
-import io.spike.api.ListNamesAnswer;
-import io.spike.api.ListNamesRequest;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantGrantsAnswer.Grant;
 import io.spike.api.secret.TenantLimit;
 import io.spike.client.SpikeClient;
-import io.spike.client.SpikeException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -46,20 +38,7 @@ enum StoreIsolationCheck {
       "find the policy with 'spike why SUBJECT PATH', and restrict its spiffeidPattern to the tenant") {
     @Override
     List<String> findViolations(StoreState store) {
-      List<String> violations = new ArrayList<>();
-      for (TenantDetails tenant : store.tenants) {
-        List<String> paths = store.pathsToProbe(tenant);
-        for (String idPath : List.of("/tenant/" + store.otherTenantName(tenant) + "/workload/tenancy-check",
-            "/tenancy-check")) {
-          store.describeAllowedAccess(idPath, paths, "read")
-              .or(() -> store.describeAllowedAccess(idPath, paths, "metadata")).ifPresent(violations::add);
-          store.describeAllowedAccess(idPath, paths, "write")
-              .or(() -> store.describeAllowedAccess(idPath, paths, "put"))
-              .or(() -> store.describeAllowedAccess(idPath, paths, "delete"))
-              .or(() -> store.describeAllowedAccess(idPath, paths, "undelete")).ifPresent(violations::add);
-        }
-      }
-      return violations;
+      return store.foreignAccess;
     }
   },
   /** Every tenant has a quota on its size. */
@@ -105,10 +84,6 @@ enum StoreIsolationCheck {
     }
   };
 
-  /** Secrets sampled per tenant; each takes up to twelve calls. */
-  private static final int MAX_SECRETS = 10;
-  private static final String ACTIVE = "active";
-
   private final String id;
   private final String category;
   private final int level;
@@ -126,55 +101,13 @@ enum StoreIsolationCheck {
    *
    * @param tenants all except erased ones
    * @param findings lint findings for system and tenant policies
+   * @param foreignAccess what {@link ForeignAccessProbe} has found
    */
-  record StoreState(SpikeClient client, String trustDomain, List<TenantDetails> tenants, List<Finding> findings) {
+  record StoreState(SpikeClient client, List<TenantDetails> tenants, List<Finding> findings,
+      List<String> foreignAccess) {
 
     private List<String> findings(String rule) {
       return findings.stream().filter(finding -> finding.rule().equals(rule)).map(Finding::policy).distinct().toList();
-    }
-
-    /** Paths to probe: a sample of the tenant's secrets from as many folders as possible, and one unused path. */
-    private List<String> pathsToProbe(TenantDetails tenant) {
-      String root = "tenants/" + tenant.name() + "/";
-      List<String> secrets = listSecrets(tenant, root);
-      Map<String, String> byFolder = new LinkedHashMap<>();
-      secrets.forEach(path -> byFolder.putIfAbsent(path.substring(0, path.lastIndexOf('/')), path));
-      return Stream.concat(Stream.of(root + "tenancy-check"),
-          Stream.concat(byFolder.values().stream(), secrets.stream()).distinct().limit(MAX_SECRETS)).toList();
-    }
-
-    /** Empty if the tenant is inactive, closed or at its request limit. */
-    private List<String> listSecrets(TenantDetails tenant, String root) {
-      if (!tenant.state().equals(ACTIVE)) {
-        return List.of();
-      }
-      try {
-        return client.names(ListNamesRequest.below(root, true)).names().stream().map(ListNamesAnswer.Name::path)
-            .toList();
-      } catch (SpikeException e) {
-        if (e.kind() == SpikeException.Kind.QUOTA || e.kind() == SpikeException.Kind.CLOSED) {
-          return List.of();
-        }
-        throw e;
-      }
-    }
-
-    /** Describes the first of {@code paths} on which the identity may perform the action. */
-    private Optional<String> describeAllowedAccess(String idPath, List<String> paths, String action) {
-      return paths.stream().filter(path -> isAllowed(idPath, path, action)).findFirst()
-          .map(path -> idPath + " may " + action + " " + path);
-    }
-
-    private boolean isAllowed(String idPath, String path, String action) {
-      try {
-        return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action))
-            .isGrantedToAnyCredential();
-      } catch (SpikeException e) {
-        // While a node does not know this permission, no policy can grant it.
-        if (!action.equals("read") && !action.equals("write") && e.kind() == SpikeException.Kind.INVALID)
-          return false;
-        throw e;
-      }
     }
 
     private List<String> tenantsWithoutLimit(TenantLimit... anyOf) {
@@ -182,12 +115,6 @@ enum StoreIsolationCheck {
           .filter(tenant -> Stream.of(anyOf).map(TenantLimit::wire).noneMatch(tenant.limits()::containsKey))
           .map(TenantDetails::name)
           .toList();
-    }
-
-    /** Another tenant's name, or one that no tenant has. */
-    private String otherTenantName(TenantDetails tenant) {
-      return tenants.stream().map(TenantDetails::name).filter(name -> !name.equals(tenant.name())).findFirst()
-          .orElse("nobody-" + tenant.name().charAt(0));
     }
   }
 

@@ -94,7 +94,7 @@ public final class TenancyCheck implements Verb {
       int level = level(parsed);
       Format format = Format.of(parsed);
       String trustDomain = ClusterTrustDomain.of(parsed, console);
-      return client -> CheckResult.report(console.out(), format, StoreChecks.run(client, trustDomain, level));
+      return client -> CheckResult.report(console.out(), format, StoreChecks.run(client, console, trustDomain, level));
     }
   }
 }

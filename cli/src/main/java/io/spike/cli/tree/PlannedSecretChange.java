@@ -57,6 +57,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     }
     try (CurrentSecret current = live.get()) {
       requireExplicitTypeChange(current.info(), desired);
+      if (current.isNewest() && differences(current, desired).isEmpty())
+        return new PlannedSecretChange(path, Action.UNCHANGED, current.info(), desired, List.of(), List.of());
       ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
       if (CurrentSecret.fallsBack(metadata))
         return new PlannedSecretChange(path, Action.CREATED, current.info(), desired, List.of(),

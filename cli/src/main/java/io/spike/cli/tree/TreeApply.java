@@ -1,6 +1,7 @@
 package io.spike.cli.tree;
 
 import io.spike.api.secret.DeletionId;
+import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -11,7 +12,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.cli.secret.BatchedTasks;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.cli.secret.ManagedKeys;
 import io.spike.client.SpikeClient;

@@ -3,6 +3,7 @@ package io.spike.client;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body,
     // A slow node still takes a use of the secret ID, so a retry could find it used up.
     if (endpoint.equals(AuthEndpoints.APP_ROLE_LOGIN))
       return Duration.ofSeconds(10);
-    if (endpoint.equals(SecretEndpoints.BATCH))
+    // A retry would only repeat the work, beside the first attempt.
+    if (endpoint.equals(SecretEndpoints.BATCH) || endpoint.equals(PolicyEndpoints.LIST_ACCESS))
       return Duration.ofSeconds(10);
     if (endpoint.equals(OperatorEndpoints.START_MOVE))
       return Duration.ofSeconds(40);

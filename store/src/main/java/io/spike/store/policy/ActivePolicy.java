@@ -169,7 +169,9 @@ public final class ActivePolicy {
    */
   public boolean reaches(TenantPath folder) {
     String prefix = text.form() == PatternForm.FULL ? folder.fullPath() : folder.path();
-    return path.matchesAnyWithPrefix(prefix) && !excludesAll(prefix, ".+");
+    // One matching path spares the automata, which take a millisecond to build.
+    return matchesPath((path.prefix().startsWith(prefix) ? path.prefix() : prefix) + "a")
+        || (path.matchesAnyWithPrefix(prefix) && !excludesAll(prefix, ".+"));
   }
 
   /** Whether it provably excludes all its paths that consist of this prefix and a match of the pattern. */

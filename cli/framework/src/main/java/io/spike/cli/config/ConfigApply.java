@@ -4,6 +4,7 @@ import io.spike.api.text.Printable;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.config.file.LocalSecrets;
 import io.spike.cli.config.plan.Applier;
 import io.spike.cli.config.plan.Plan;
@@ -49,12 +50,16 @@ final class ConfigApply extends ClusterVerb {
       if ((plan.removes() || plan.breaksClients())
           && !Confirmation.confirm(parsed, console, "Apply this plan, with its " + risks + "?"))
         return ExitCode.CHANGES;
-      Applier.apply(plan,
-          change -> console.out().println(Printable.line(change.object().title()) + switch (change.action()) {
+      try (Progress progress = Progress.start(console, "applying", "changes", plan.steps().size())) {
+        Applier.apply(plan, change -> {
+          console.out().println(Printable.line(change.object().title()) + switch (change.action()) {
             case CREATE -> " created";
             case UPDATE -> " updated";
             case REMOVE -> " removed";
-          }));
+          });
+          progress.advance(1);
+        });
+      }
       return ExitCode.OK;
     };
   }

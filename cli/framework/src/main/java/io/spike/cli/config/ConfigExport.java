@@ -59,7 +59,7 @@ final class ConfigExport extends ClusterVerb {
     return client -> {
       Cluster cluster = Cluster.open(client, new PlaceholderSecrets());
       Configuration configuration = Exporter.export(asOf == null ? cluster : cluster.withAsOf(asOf), selection,
-          console::notice);
+          console);
       if (configuration.objects().isEmpty())
         throw new CommandException(ExitCode.NOT_FOUND,
             "Nothing was exported: nothing is configured in the selected tenants and kinds.");

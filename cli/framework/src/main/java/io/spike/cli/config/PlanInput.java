@@ -45,7 +45,7 @@ record PlanInput(Configuration desired, Selection selection, boolean prune) {
   }
 
   Plan planAndPrint(SpikeClient client, SecretSource secrets, Console console) throws CommandException {
-    Plan plan = Planner.plan(Cluster.open(client, secrets), desired, selection, prune);
+    Plan plan = Planner.plan(Cluster.open(client, secrets), desired, selection, prune, console);
     PlanPrinter.print(plan, console);
     return plan;
   }

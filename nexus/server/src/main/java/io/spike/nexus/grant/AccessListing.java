@@ -2,6 +2,7 @@ package io.spike.nexus.grant;
 
 import io.spike.api.AccessEntry;
 import io.spike.api.AccessEntry.AccessHolder;
+import io.spike.api.ListAccessRequest;
 import io.spike.api.ListAccessResponse;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.DenialReason;
@@ -85,10 +86,9 @@ final class AccessListing {
     this.describer = new PolicyDescriber(call, issuers);
   }
 
-  ListAccessResponse ofEveryone(List<String> auditGaps, boolean listsAllHolders) {
-    maxHolders = listsAllHolders ? Integer.MAX_VALUE : MAX_HOLDERS;
-    List<Principal> known = knownCallers();
-    List<Principal> users = known.stream().filter(caller -> uses.ids().contains(caller.toString())).toList();
+  ListAccessResponse ofEveryone(List<String> auditGaps, ListAccessRequest request) {
+    maxHolders = request.allHolders() ? Integer.MAX_VALUE : MAX_HOLDERS;
+    CallersByGrantee known = new CallersByGrantee(request.rulesOnly() ? List.of() : knownCallers());
     List<String> tenants = tenants();
     IndirectAccess indirect = new IndirectAccess(matcher, tenants, this::hasTime);
     for (Reaching each : policiesIn(tenants)) {
@@ -104,7 +104,7 @@ final class AccessListing {
                     grantee -> matcher.byPolicy(List.of(SubjectIdentity.of(grantee.example(), grantee.isBlocked())),
                         each.policy, each.part))
                 .or(() -> findEndOfStart(each.policy)).orElse(Match.ACTIVE));
-        entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, users),
+        entries.add(describer.describe(each.tenant, each.policy, match, lastUse(each, known),
             login.isPresent() ? List.of() : holdersOf(each, known)));
       } else {
         gaps.add(HIDDEN_POLICIES);
@@ -151,8 +151,9 @@ final class AccessListing {
     if (identities.isEmpty()) {
       gaps.add("no issuer admits this subject, so its SPIFFE ID is not known; check its spelling, or name the ID");
     }
-    List<Principal> known = uses.ids().stream().filter(id -> identities.stream().anyMatch(identity -> identity.has(id)))
-        .flatMap(id -> knownIdentities.find(id).stream()).flatMap(identity -> identity.principals().stream()).toList();
+    CallersByGrantee known = new CallersByGrantee(uses.ids().stream()
+        .filter(id -> identities.stream().anyMatch(identity -> identity.has(id)))
+        .flatMap(id -> knownIdentities.find(id).stream()).flatMap(identity -> identity.principals().stream()).toList());
     List<Reaching> policies = policiesIn(tenants);
     IndirectAccess indirect = new IndirectAccess(matcher, tenants, this::hasTime);
     for (Reaching each : policies) {
@@ -193,13 +194,13 @@ final class AccessListing {
         .forEach(step -> entries.add(describer.describe(step, step.match(), List.of())));
   }
 
-  private void addWithHolders(IndirectAccess.Step step, List<Principal> known) {
+  private void addWithHolders(IndirectAccess.Step step, CallersByGrantee known) {
     if (!describer.isVisible(step.tenant(), step.policy())) {
       gaps.add(HIDDEN_POLICIES);
       return;
     }
     List<AccessHolder> holders = holders(spansTenants() ? step.tenant() : target.tenant(),
-        matching(step.policy(), known), identity -> matcher.mayAllow(List.of(identity), step.policy(), step.request()),
+        known.matching(step.policy()), identity -> matcher.mayAllow(List.of(identity), step.policy(), step.request()),
         _ -> Optional.empty());
     entries.add(describer.describe(step, isForBlockedId(step.policy()) ? BLOCKED_ID : step.match(), holders)
         .withThrough(step.role()));
@@ -278,12 +279,7 @@ final class AccessListing {
         : List.of();
   }
 
-  private static Stream<Principal> matching(ActivePolicy policy, List<Principal> callers) {
-    return callers.stream().filter(caller -> caller.isAuthorizedByPolicies()
-        && caller.grantees().stream().anyMatch(policy::matchesCaller));
-  }
-
-  private @Nullable Instant lastUse(Reaching reaching, List<Principal> callers) {
+  private @Nullable Instant lastUse(Reaching reaching, CallersByGrantee callers) {
     if (reaching.policy.text().grantsTransit() && call.principal().mayAudit(reaching.tenant)) {
       long nanos = indexReader.lastGrantTime(view.tenantNumber(reaching.tenant).orElseThrow(),
           reaching.policy.toString());
@@ -291,22 +287,22 @@ final class AccessListing {
     }
     return Stream
         .concat(Literals.findExact(reaching.policy.text().spiffeIdPattern()).stream(),
-            matching(reaching.policy, callers).map(Principal::toString))
+            callers.matching(reaching.policy).map(Principal::toString))
         .flatMap(id -> uses.lastUse(id, reaching.policy).stream()).max(Instant::compareTo).orElse(null);
   }
 
-  private List<AccessHolder> holdersOf(Reaching reaching, List<Principal> known) {
+  private List<AccessHolder> holdersOf(Reaching reaching, CallersByGrantee known) {
     // A policy for one ID does not give access to everything that logs in with a role that can yield it.
     boolean isForOneId = Literals.findExact(reaching.policy.text().spiffeIdPattern()).isPresent();
     Predicate<SubjectIdentity> hasAccess = identity -> (!isForOneId || identity.ids().isSingle()) && matcher
         .byPolicy(List.of(identity), reaching.policy, reaching.part)
         .filter(match -> match.state().equals(AccessEntry.ACTIVE)).isPresent();
-    return holders(reaching.part.tenant(), matching(reaching.policy, known), hasAccess,
+    return holders(reaching.part.tenant(), known.matching(reaching.policy), hasAccess,
         id -> uses.lastUse(id, reaching.policy));
   }
 
-  private void addAdministrators(String name, String path, Match match, boolean isScoped, List<Principal> known) {
-    entries.add(builtIn(name, path, match, holders(target.tenant(), known.stream(),
+  private void addAdministrators(String name, String path, Match match, boolean isScoped, CallersByGrantee known) {
+    entries.add(builtIn(name, path, match, holders(target.tenant(), known.all(),
         identity -> identity.principal().scope().isPresent() == isScoped
             && matcher.byBuiltInRole(identity, target).filter(each -> !each.isInactive()).isPresent(),
         uses::lastUse)));

@@ -39,6 +39,8 @@ public final class AccessLists {
       TargetUses uses = new TargetUses();
       if (!mayAudit) {
         auditGaps.add("only superusers, and the pilots and auditors of a whole tenant, can see past use");
+      } else if (request.rulesOnly()) {
+        auditGaps.add("past use and known identities were not requested");
       } else if (target.kind() == GrantTarget.Kind.TRANSIT_KEY) {
         auditGaps.add("the uses of a transit key are listed by: spike audit who-read " + target.actionPath("decrypt"));
       } else {
@@ -56,7 +58,7 @@ public final class AccessLists {
       }
       AccessListing listing = new AccessListing(rules, targets, indexReader, target, uses);
       return request.subject().isEmpty()
-          ? listing.ofEveryone(auditGaps, request.allHolders())
+          ? listing.ofEveryone(auditGaps, request)
           : listing.ofSubject(request.subject(), auditGaps, silentNodes.isEmpty());
     });
   }

@@ -18,12 +18,15 @@ record BatchedRequest(HttpRequest carrier, BatchRequest.Item item) implements Ht
 
   @Override
   public String path() {
-    return item.route();
+    return item.route().split("\\?", 2)[0];
   }
 
   @Override
   public Optional<String> query(String name) {
-    return Optional.empty();
+    // The routes that a batch accepts have at most one parameter.
+    String prefix = path() + "?" + name + "=";
+    return Optional.of(item.route()).filter(route -> route.startsWith(prefix))
+        .map(route -> route.substring(prefix.length()));
   }
 
   @Override

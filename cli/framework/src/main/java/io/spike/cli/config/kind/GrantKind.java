@@ -116,7 +116,8 @@ public final class GrantKind implements ObjectKind {
         .noneMatch(object -> object.kind().equals(Kinds.POLICY) && object.name().matches(GRANT_PREFIX + ".*")))
       return stored;
     Map<List<String>, AccessEntry> grants = new HashMap<>();
-    cluster.client().call(PolicyEndpoints.LIST_ACCESS, new ListAccessRequest("", "")).entries().stream()
+    cluster.client().call(PolicyEndpoints.LIST_ACCESS, new ListAccessRequest("", "", false, /* rulesOnly= */ true))
+        .entries().stream()
         .filter(entry -> entry.kind().equals(AccessEntry.GRANT) && entry.state().equals(AccessEntry.ACTIVE)
             && entry.policy().matches(GRANT_PREFIX + Pattern.quote(entry.subject() + ":" + entry.path())))
         .forEach(entry -> grants.put(List.of(entry.tenant(), entry.policy()), entry));

@@ -46,9 +46,13 @@ public record Cluster(SpikeClient client, WhoAmIAnswer caller, SortedMap<String,
     return new Cluster(client, caller, tenants, names, secrets);
   }
 
+  public Cluster withClient(SpikeClient other) {
+    return new Cluster(other, caller, tenants, closing, secrets);
+  }
+
   /** Reads objects as of an earlier moment. The caller and the tenants stay the current ones. */
   public Cluster withAsOf(AsOf moment) {
-    return new Cluster(client.with(client.options().withAsOf(moment)), caller, tenants, closing, secrets);
+    return withClient(client.with(client.options().withAsOf(moment)));
   }
 
   public boolean isPilot() {

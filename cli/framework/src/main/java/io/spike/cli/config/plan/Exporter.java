@@ -1,5 +1,8 @@
 package io.spike.cli.config.plan;
 
+import io.spike.cli.command.BatchedTasks;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.config.kind.GrantKind;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.kind.PolicyKind;
@@ -11,26 +14,30 @@ import io.spike.cli.config.model.StoredObject;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Reads a cluster's configuration. */
 public final class Exporter {
 
+  private record TenantExport(Configuration configuration, Problems problems, List<String> warnings) {}
+
   private Exporter() {}
 
   /** Throws unless the whole selection can be read. */
-  public static Configuration export(Cluster cluster, Selection selection, Consumer<String> warnings)
-      throws CommandException {
+  public static Configuration export(Cluster cluster, Selection selection, Console console) throws CommandException {
+    List<TenantExport> tenants = new ArrayList<>();
+    BatchedTasks.ofTenants(cluster.client(), console, "exporting").map(List.copyOf(selection.tenantsIn(cluster)),
+        (client, tenant) -> exportTenant(cluster.withClient(client), selection, tenant), tenants::add);
+    Consumer<String> warnings = console::notice;
     Configuration configuration = new Configuration();
     Problems problems = new Problems();
-    for (String tenant : selection.tenantsIn(cluster)) {
-      if (!problems.attempt(Problems.describe(tenant), () -> requireTenant(cluster, tenant)))
-        continue;
-      for (ObjectKind kind : Kinds.ALL) {
-        if (selection.kindsIn(cluster).contains(kind))
-          problems.attempt(kind.name() + " in " + Problems.describe(tenant),
-              () -> add(kind, read(cluster, kind, tenant, warnings), configuration, warnings));
+    for (TenantExport tenant : tenants) {
+      tenant.warnings.forEach(warnings);
+      problems.addAll(tenant.problems);
+      for (ConfigObject object : tenant.configuration.objects()) {
+        configuration.add(object);
       }
     }
     problems.requireNone("Nothing was exported: a part of the configuration cannot be read.");
@@ -40,12 +47,25 @@ public final class Exporter {
       warnings.accept("defaults that were set with 'vault write secret/config' are not exported");
     if (selection.kindsIn(cluster).contains(Kinds.POLICY) && !selection.tenantsIn(cluster).contains(""))
       warnOfSystemPolicies(cluster, selection, warnings);
-    try {
+    try (Progress _ = Progress.start(console, "finding grants")) {
       return GrantKind.fromPolicies(cluster, configuration);
     } catch (SpikeException e) {
       warnings.accept("grants are exported as the policies that store them: " + e.getMessage());
       return configuration;
     }
+  }
+
+  private static TenantExport exportTenant(Cluster cluster, Selection selection, String tenant) {
+    TenantExport export = new TenantExport(new Configuration(), new Problems(), new ArrayList<>());
+    Consumer<String> warnings = export.warnings::add;
+    if (!export.problems.attempt(Problems.describe(tenant), () -> requireTenant(cluster, tenant)))
+      return export;
+    for (ObjectKind kind : Kinds.ALL) {
+      if (selection.kindsIn(cluster).contains(kind))
+        export.problems.attempt(kind.name() + " in " + Problems.describe(tenant),
+            () -> add(kind, read(cluster, kind, tenant, warnings), export.configuration, warnings));
+    }
+    return export;
   }
 
   private static List<StoredObject> read(Cluster cluster, ObjectKind kind, String tenant, Consumer<String> warnings)

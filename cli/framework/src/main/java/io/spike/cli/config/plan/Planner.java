@@ -1,5 +1,7 @@
 package io.spike.cli.config.plan;
 
+import io.spike.cli.command.BatchedTasks;
+import io.spike.cli.command.Console;
 import io.spike.cli.config.kind.GrantKind;
 import io.spike.cli.config.kind.Kinds;
 import io.spike.cli.config.model.Cluster;
@@ -29,19 +31,21 @@ public final class Planner {
 
   private final Cluster cluster;
   private final Set<ObjectKind> prunedKinds;
+  private final List<Values> prunedSystemIssuers;
   private final List<Step> writes = new ArrayList<>();
   private final List<Step> removals = new ArrayList<>();
   private final List<String> kept = new ArrayList<>();
   private final List<String> notices = new ArrayList<>();
   private final Problems problems = new Problems();
 
-  private Planner(Cluster cluster, Set<ObjectKind> prunedKinds) {
+  private Planner(Cluster cluster, Set<ObjectKind> prunedKinds, List<Values> prunedSystemIssuers) {
     this.cluster = cluster;
     this.prunedKinds = prunedKinds;
+    this.prunedSystemIssuers = prunedSystemIssuers;
   }
 
   /** @param prune whether to remove the selected objects that the configuration omits */
-  public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune)
+  public static Plan plan(Cluster cluster, Configuration desired, Selection selection, boolean prune, Console console)
       throws CommandException {
     if (prune)
       requireMentioned(desired, selection);
@@ -50,7 +54,8 @@ public final class Planner {
       throw CommandException.usage("no object is in the selected tenants and kinds; select others.");
     Set<String> closing = selected.stream().filter(object -> object.values().isTrue("closedToOperator"))
         .map(ConfigObject::tenant).collect(Collectors.toSet());
-    Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kindsIn(cluster) : Set.of());
+    Planner planner = new Planner(cluster.withClosing(closing), prune ? selection.kindsIn(cluster) : Set.of(),
+        List.of());
     int skipped = desired.objects().size() - selected.size();
     if (skipped > 0)
       planner.notices.add("objects outside the selection, which were not compared: " + skipped);
@@ -59,9 +64,28 @@ public final class Planner {
     if (prune || !selection.tenants().isEmpty())
       selection.tenantsIn(cluster).forEach(tenant -> byTenant.putIfAbsent(tenant, List.of()));
     List<ConfigObject> issuers = selected.stream().filter(object -> object.kind().equals(Kinds.ISSUER)).toList();
-    byTenant.forEach((tenant, objects) -> planner.problems.attempt(Problems.describe(tenant),
-        () -> planner.planTenant(tenant, objects, issuers)));
+    // The system tenant goes first, because grants in other tenants depend on which of its issuers are pruned.
+    List<ConfigObject> system = byTenant.remove("");
+    if (system != null)
+      planner.problems.attempt(Problems.describe(""), () -> planner.planTenant("", system, issuers));
+    List<Values> prunedIssuers = planner.removals.stream().map(Step::change)
+        .filter(change -> change.object().kind().equals(Kinds.ISSUER)).map(ObjectChange::before).toList();
+    BatchedTasks.ofTenants(cluster.client(), console, "planning").map(List.copyOf(byTenant.entrySet()),
+        (client, tenant) -> {
+          Planner one = new Planner(planner.cluster.withClient(client), planner.prunedKinds, prunedIssuers);
+          one.problems.attempt(Problems.describe(tenant.getKey()),
+              () -> one.planTenant(tenant.getKey(), tenant.getValue(), issuers));
+          return one;
+        }, planner::addAll);
     return planner.finish();
+  }
+
+  private void addAll(Planner other) {
+    writes.addAll(other.writes);
+    removals.addAll(other.removals);
+    kept.addAll(other.kept);
+    notices.addAll(other.notices);
+    problems.addAll(other.problems);
   }
 
   /** The wrong files or the wrong name would otherwise empty a tenant. */
@@ -114,9 +138,7 @@ public final class Planner {
 
   /** Adds, without their roles, the issuers that this plan removes from a tenant or has removed from the system tenant. */
   private List<ConfigObject> withPrunedIssuers(String tenant, List<ConfigObject> desired) throws CommandException {
-    List<Values> pruned = new ArrayList<>();
-    removals.stream().map(Step::change).filter(change -> change.object().kind().equals(Kinds.ISSUER))
-        .forEach(change -> pruned.add(change.before()));
+    List<Values> pruned = new ArrayList<>(prunedSystemIssuers);
     if (prunedKinds.contains(Kinds.ISSUER) && cluster.exists(tenant))
       Kinds.ISSUER.read(cluster, tenant).stream().filter(stored -> stored.keepReason().isEmpty())
           .forEach(stored -> pruned.add(stored.values()));

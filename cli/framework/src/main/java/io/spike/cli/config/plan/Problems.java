@@ -35,6 +35,12 @@ public final class Problems {
     messages.add(subject + ": " + error.getMessage());
   }
 
+  void addAll(Problems later) {
+    if (messages.isEmpty())
+      exitCode = later.exitCode;
+    messages.addAll(later.messages);
+  }
+
   /** Throws with the exit code of the first problem. */
   public void requireNone(String message) throws CommandException {
     if (!messages.isEmpty())

@@ -42,6 +42,6 @@ public final class BatchRoutes {
     }
     return items.stream().allMatch(item -> SecretEndpoints.isBatched(item.route()))
         ? null
-        : "a batch can only read, write, delete and undelete single secrets; send other requests alone";
+        : "a batch can only hold requests about single secrets or a tenant's configuration; send other requests alone";
   }
 }

@@ -1,8 +1,6 @@
-package io.spike.cli.secret;
+package io.spike.cli.command;
 
 import io.spike.api.BatchRequest;
-import io.spike.cli.command.Console;
-import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
@@ -14,15 +12,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs a task for each of many secrets, in batches and with a progress counter. The batches start small, so that a mistake that
- * affects all secrets ends the command after one.
+ * Runs a task for each of many secrets or tenants, in batches and with a progress counter. The batches start small, so that a mistake that
+ * affects them all ends the command after one.
  *
  * @param activity for the counter, such as "copying"
- * @param maxBatch 1 if each task must end before the next starts
  */
 public record BatchedTasks(SpikeClient client, Console console, String activity, String unit, int maxBatch) {
 
   private static final int GROWTH = 4;
+  /** A request about a tenant is more work than one about a secret. */
+  private static final int MAX_TENANTS = 64;
 
   /** Makes its requests through {@code client}. */
   @FunctionalInterface
@@ -36,6 +35,10 @@ public record BatchedTasks(SpikeClient client, Console console, String activity,
 
   public static BatchedTasks ofFolders(SpikeClient client, Console console) {
     return new BatchedTasks(client, console, "listing", "folders", BatchRequest.MAX_REQUESTS);
+  }
+
+  public static BatchedTasks ofTenants(SpikeClient client, Console console, String activity) {
+    return new BatchedTasks(client, console, activity, "tenants", MAX_TENANTS);
   }
 
   /**
