@@ -22,7 +22,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <!-- The MinIO server of `bench.sh restore`, and the identity provider of `bench.sh grant`. -->
+    <!-- The MinIO server of `bench.sh restore`, and the identity provider of `bench.sh scale`. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><scope>compile</scope></dependency>
   </dependencies>
 

@@ -51,7 +51,7 @@ public final class Bench {
   /** New single-use instances of all commands. */
   static List<BenchSubcommand> allCommands() {
     return List.of(new VaultCommand(), new ReleaseCommand(), new CliCommand(), new AgentCommand(),
-        new IdleCommand(), new GrantCommand(), new RecoveryCommand(), new RestoreCommand(),
+        new IdleCommand(), new ScaleCommand(), new RecoveryCommand(), new RestoreCommand(),
         new ReplayCommand(new TemporaryDirectories("replay-")),
         new GrowthCommand(new TemporaryDirectories("growth-")), new DuringCommand());
   }

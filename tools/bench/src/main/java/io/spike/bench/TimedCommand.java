@@ -12,11 +12,16 @@ final class TimedCommand {
   private TimedCommand() {}
 
   static Duration run(Cluster cluster, String... arguments) throws BenchException, InterruptedException {
+    return run(connected(cluster, arguments), "'spike " + String.join(" ", arguments) + "'");
+  }
+
+  /** A {@code spike} command that uses the cluster as its superuser. */
+  static ProcessBuilder connected(Cluster cluster, String... arguments) throws BenchException {
     DevFile dev = cluster.devFile().orElseThrow();
     ProcessBuilder builder = isolated(cluster.directory(), arguments);
     builder.environment()
         .putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", dev.socket(), "SPIKE_ADDR", String.join(",", dev.addresses())));
-    return run(builder, "'spike " + String.join(" ", arguments) + "'");
+    return builder;
   }
 
   /** Times any program; {@code name} is for error messages. */
