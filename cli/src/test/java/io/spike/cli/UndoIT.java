@@ -143,7 +143,7 @@ class UndoIT {
   }
 
   @Test
-  void rollbackOfBatchedMoveKeepsOnlyCopyOfEachLostSource() {
+  void rollbackOfFolderMoveKeepsOnlyCopyOfEachLostSource() {
     put("old/a/db=1", "old/b/db=2", "old/c/db=3", "old/d/db=4", "old/e/db=5");
     String undo = printedCommand(run(0, "secret move -r ~old ~new")) + " --yes";
     nexus.run("secret destroy " + folder + "old/c/db --all", "secret destroy " + folder + "old/d/db --all");

@@ -51,11 +51,6 @@ public record DeletionId(String value) {
     return "deletion-" + value + "-" + UUID.randomUUID();
   }
 
-  /** For the write that moves {@code source}. It links that write to the delete, even if other writes lie between them. */
-  public String moveRequestId(String source) {
-    return "move-" + UUID.nameUUIDFromBytes((value + source).getBytes(StandardCharsets.UTF_8));
-  }
-
   /** The reason that the log records for each delete. */
   public String reason() {
     return REASON + value;

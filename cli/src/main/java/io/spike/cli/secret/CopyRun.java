@@ -33,18 +33,7 @@ record CopyRun(SpikeClient client, CopyStep step) {
     return step.destination().path();
   }
 
-  /** Deletes the source only once the destination is written. */
-  void move(DeletionId deletion, Console console) throws CommandException {
-    copy(client.with(client.options().withRequestId(deletion.moveRequestId(source()))), console);
-    deleteSource(deletion);
-  }
-
   void copy(Console console) throws CommandException {
-    copy(client, console);
-  }
-
-  /** @param writer for the one request that writes the values */
-  private void copy(SpikeClient writer, Console console) throws CommandException {
     CopyStep.Write write = step.write();
     // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
     if ((write == null || write.settings() != null)
@@ -56,8 +45,8 @@ record CopyRun(SpikeClient client, CopyStep step) {
       if (write.settings() != null)
         writeSettings(write.settings());
       String warning = write.attributes() == null
-          ? values.writeTo(writer, destination(), step.destination().version()).warning()
-          : writeWithAttributes(writer, write, values);
+          ? values.writeTo(client, destination(), step.destination().version()).warning()
+          : writeWithAttributes(write, values);
       if (!warning.isEmpty())
         console.notice(destination() + ": " + warning);
     } catch (SpikeException e) {
@@ -104,8 +93,7 @@ record CopyRun(SpikeClient client, CopyStep step) {
     return TypedSecret.read(client, path, version);
   }
 
-  private String writeWithAttributes(SpikeClient writer, CopyStep.Write write, TypedSecret values)
-      throws CommandException {
+  private String writeWithAttributes(CopyStep.Write write, TypedSecret values) throws CommandException {
     SecretInfo planned = step.destination();
     // Writing the settings has changed the revision.
     SecretInfo latest = write.settings() != null ? client.readMetadata(destination()).secret() : planned;
@@ -114,7 +102,7 @@ record CopyRun(SpikeClient client, CopyStep step) {
     byte[] data = values.json().isNull() ? RawJson.object(Map.of()) : values.json().bytes();
     try (WriteTypedRequest request = new WriteTypedRequest(destination(), write.attributes(), data, latest.revision(),
         null, null, write.renewBy(), false)) {
-      return writer.call(SecretEndpoints.WRITE_TYPED, request).warning();
+      return client.call(SecretEndpoints.WRITE_TYPED, request).warning();
     }
   }
 
@@ -130,7 +118,7 @@ record CopyRun(SpikeClient client, CopyStep step) {
   }
 
   /** Deletes all versions, so that Go SPIKE's clients do not fall back to an older one. */
-  private void deleteSource(DeletionId deletion) throws CommandException {
+  void deleteSource(DeletionId deletion) throws CommandException {
     try {
       FolderOperations.forDelete(client, deletion)
           .delete(new RemoveVersionsRequest(source(), List.of(), true, OptionalLong.of(step.version())));

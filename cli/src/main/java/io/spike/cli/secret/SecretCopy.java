@@ -160,7 +160,10 @@ public final class SecretCopy extends ClusterVerb {
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     DeletionId deletion = DeletionId.random();
     List<CopyStep> done = new ArrayList<>();
-    BatchedTasks tasks = new BatchedTasks(client, console, isMove ? "moving" : "copying");
+    // Exposure reports and undo recognize a move by a write that its delete follows directly.
+    BatchedTasks tasks = isMove
+        ? new BatchedTasks(client, console, "moving", "secrets", 1)
+        : new BatchedTasks(client, console, "copying");
     try {
       tasks.map(steps, (batching, step) -> dryRun ? step : carryOut(new CopyRun(batching, step), deletion, console),
           step -> {
@@ -183,10 +186,9 @@ public final class SecretCopy extends ClusterVerb {
   }
 
   private CopyStep carryOut(CopyRun run, DeletionId deletion, Console console) throws CommandException {
+    run.copy(console);
     if (isMove)
-      run.move(deletion, console);
-    else
-      run.copy(console);
+      run.deleteSource(deletion);
     return run.step();
   }
 

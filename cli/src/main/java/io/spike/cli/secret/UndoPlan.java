@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** All pages of the server's plan for some folders. The fields are those of {@link UndoPlanResponse}. */
 record UndoPlan(List<UndoStep> steps, Set<String> unchecked, Set<String> warnings) {
@@ -69,33 +68,20 @@ record UndoPlan(List<UndoStep> steps, Set<String> unchecked, Set<String> warning
   }
 
   /**
-   * Skips the deletion of a move's destination if its source is not restored. The log does not record moves, so an earlier change
-   * by the same actor counts as one if it has the source's name within the deleted folder, or else if the delete follows it directly.
+   * Skips the deletion of a move's destination if its source is not restored. The log does not record moves, so any change
+   * that its actor followed directly with a delete counts as one.
    */
   UndoPlan keepingOnlyCopies() {
-    Map<String, List<String>> deletions = steps.stream().filter(step -> !step.deletion().isEmpty()).collect(
-        Collectors.groupingBy(UndoStep::deletion, Collectors.mapping(UndoStep::path, Collectors.toList())));
-    Map<String, String> folders = new HashMap<>();
-    deletions.forEach((id, paths) -> folders.put(id, FolderOperations.commonFolder(paths)));
     Map<String, UndoStep> byPath = new TreeMap<>();
     Map<String, UndoStep> previousByActor = new HashMap<>();
-    Map<List<String>, List<UndoStep>> writesByActorAndName = new HashMap<>();
     for (UndoStep step : steps.stream().sorted(Comparator.comparing(UndoStep::before)).toList()) {
       byPath.put(step.path(), step);
-      UndoStep previous = previousByActor.put(step.actor(), step);
-      List<UndoStep> writes = writesByActorAndName.computeIfAbsent(
-          List.of(step.actor(), step.path().substring(step.path().lastIndexOf('/') + 1)), _ -> new ArrayList<>());
-      if (step.deletion().isEmpty()) {
-        writes.add(step);
-      } else if (step.status() != UndoStep.Status.READY && step.status() != UndoStep.Status.DONE) {
-        String name = "/" + step.path().substring(folders.getOrDefault(step.deletion(), "").length());
-        List<UndoStep> copies = new ArrayList<>(writes.stream().filter(write -> write.path().endsWith(name)).toList());
-        // A single secret can get another name.
-        if (previous != null && (copies.isEmpty() || deletions.getOrDefault(step.deletion(), List.of()).size() == 1))
-          copies.add(previous);
-        copies.stream().filter(copy -> !copy.delete().isEmpty()).forEach(copy -> byPath.put(copy.path(),
-            skip(copy, "it may be the only copy of " + step.path() + "; if not, delete it yourself")));
-      }
+      UndoStep copy = previousByActor.put(step.actor(), step);
+      boolean staysDeleted = !step.deletion().isEmpty() && step.status() != UndoStep.Status.READY
+          && step.status() != UndoStep.Status.DONE;
+      if (staysDeleted && copy != null && !copy.delete().isEmpty())
+        byPath.put(copy.path(),
+            skip(copy, "it may be the only copy of " + step.path() + "; if not, delete it yourself"));
     }
     return new UndoPlan(List.copyOf(byPath.values()), unchecked, warnings);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.AuditGap;
 import io.spike.api.ScanProgress;
-import io.spike.api.secret.DeletionId;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
@@ -193,23 +192,6 @@ class ExposedValuesIT {
     assertThat(values.copiesOf(source)).singleElement()
         .matches(copy -> copy.isAssumed() && copy.path().equals(tenant.path("new")));
     assertThat(values.gaps()).isEmpty();
-  }
-
-  @Test
-  void batchedMoveIsFollowedByItsRequestId() throws Exception {
-    ExposureTenant tenant = ExposureTenant.create(cluster, "scan-batch");
-    long source = put(tenant, "old", leaked);
-    DeletionId deletion = DeletionId.random();
-    tenant.read(tenant.pilot(), "old");
-    tenant.pilot().client().post("/v1/store/secrets",
-        ("{'path':'" + tenant.path("new") + "','values':" + leaked + "}").replace('\'', '"'),
-        "X-Spike-Request-Id: " + deletion.moveRequestId(tenant.path("old")));
-    tenant.put("next-in-batch", "{'password':'unrelated'}");
-    tenant.pilot().client().post("/v1/secrets/delete", "{\"path\":\"" + tenant.path("old") + "\",\"all\":true}",
-        "X-Spike-Request-Id: " + deletion.newRequestId());
-    tenant.destroy("old");
-    assertThat(scanAsPilot(tenant).copiesOf(source)).singleElement()
-        .matches(copy -> copy.isAssumed() && copy.path().equals(tenant.path("new")));
   }
 
   @Test

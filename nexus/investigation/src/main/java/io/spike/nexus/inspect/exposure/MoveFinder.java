@@ -1,6 +1,5 @@
 package io.spike.nexus.inspect.exposure;
 
-import io.spike.api.secret.DeletionId;
 import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Entry;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes a move without its values: one identity reads a version, writes another secret, and deletes that version.
- * That write is the one with the {@linkplain DeletionId#moveRequestId request ID of the move}, or else the last before the delete.
  * For one query; not thread-safe.
  */
 final class MoveFinder {
@@ -48,35 +46,22 @@ final class MoveFinder {
     if (delete == null) {
       return Optional.empty();
     }
-    Optional<DecryptedDescriptor> descriptor = store.history().descriptor(delete.sequence());
-    String mover = descriptor.map(DecryptedDescriptor::actor).orElse("");
+    String mover = store.history().descriptor(delete.sequence()).map(DecryptedDescriptor::actor).orElse("");
     if (indexReader.usesOf(source.path()).stream().noneMatch(use -> use.identity().equals(mover)
         && use.newestRecord().isRead() && use.newestRecord().access().version() == source.number())) {
       return Optional.empty();
     }
-    AuditFilter writes = AuditFilter.SUCCESSFUL.inTenant(tenant).byActor(mover).withOperation("secret put")
-        .since(delete.logTime() - MAX_MOVE_NANOS).until(delete.logTime() + 1);
-    Optional<AuditFilter> linked = descriptor.flatMap(each -> DeletionId.fromReason(each.reason()))
-        .map(deletion -> writes.withRequest(deletion.moveRequestId(source.path())));
-    // Searching all tenants for a request ID is slow, and a batch's writes are almost always in one.
-    return findLast(writes, delete)
-        .map(last -> linked
-            .flatMap(filter -> findLast(filter.inTenant(last.tenant()), delete).or(() -> findLast(filter, delete)))
-            .orElse(last))
-        .filter(write -> !write.access().path().equals(source.path())).map(write -> write.position().sequence())
-        .filter(sequence -> sequence > source.sequence());
-  }
-
-  private Optional<IndexedRecord> findLast(AuditFilter writes, Header delete) {
-    List<IndexedRecord> found = new ArrayList<>();
-    indexReader.scan(writes, null, MAX_RECORDS, record -> {
-      // A record that names a node is an access record, and not the entry of a write.
-      if (record.node().isEmpty() && record.position().sequence() < delete.sequence()) {
-        found.add(record);
-      }
-      return found.isEmpty();
-    });
-    return found.stream().findFirst();
+    List<IndexedRecord> lastWrite = new ArrayList<>();
+    indexReader.scan(AuditFilter.SUCCESSFUL.inTenant(tenant).byActor(mover).withOperation("secret put")
+        .since(delete.logTime() - MAX_MOVE_NANOS).until(delete.logTime() + 1), null, MAX_RECORDS, record -> {
+          // A record that names a node is an access record, and not the entry of a write.
+          if (record.node().isEmpty() && record.position().sequence() < delete.sequence()) {
+            lastWrite.add(record);
+          }
+          return lastWrite.isEmpty();
+        });
+    return lastWrite.stream().filter(write -> !write.access().path().equals(source.path()))
+        .map(write -> write.position().sequence()).filter(sequence -> sequence > source.sequence()).findFirst();
   }
 
   /** The first delete of each version that was the highest of those deleted, since only that one is moved. */
