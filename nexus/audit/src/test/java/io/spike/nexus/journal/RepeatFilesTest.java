@@ -36,7 +36,8 @@ class RepeatFilesTest {
   private void crashAfterReplacing() throws Exception {
     try (Journal journal = open(running)) {
       journal.append(7, FIRST);
-      assertThat(journal.tryAppendRepeat(7, REPEAT) && journal.tryAppendRepeat(7, REPEAT)).isTrue();
+      assertThat(journal.tryAppendRepeat(7, REPEAT)).isTrue();
+      assertThat(journal.tryAppendRepeat(7, REPEAT)).isTrue();
       List<JournalFile> counted = journal.endRepeats();
       assertThat(journal.tryAppendRepeat(7, REPEAT)).isTrue();
       journal.replace(counted, List.of(new EncryptedRecord(7, COUNT)));
