@@ -120,6 +120,8 @@ record ResourceUsage(Duration serverCpuTime, Duration clientCpuTime, long diskBy
   /** The seventh field is sectors written (Linux, {@code Documentation/block/stat.rst}). */
   private static long diskBytesWritten(Path diskStatFile) {
     try {
+      // Otherwise what a server writes without fsync would count for whichever runs when the kernel writes it back.
+      new ProcessBuilder("sync").start().onExit().join();
       return Long.parseLong(Files.readString(diskStatFile).strip().split(" +")[6]) * BYTES_PER_SECTOR;
     } catch (IOException _) {
       return -1;
