@@ -8,11 +8,15 @@ import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerDifference;
 import io.spike.store.issuer.IssuerHead;
+import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.proposal.Mutation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stored definitions of trusted JWT issuers. Thread-safe; throws {@link SealedException} without the tenant's
@@ -23,6 +27,10 @@ public final class StoredIssuers {
   private final LogStore log;
   private final SealManager sealManager;
   private final StoredMetadata metadata;
+  private volatile @Nullable Heads newestHeads;
+
+  /** The issuers by tenant, read after the log had reached a state. */
+  private record Heads(LogState state, Map<Integer, List<IssuerHead>> byTenant) {}
 
   StoredIssuers(LogStore log, SealManager sealManager, StoredMetadata metadata) {
     this.log = log;
@@ -35,20 +43,32 @@ public final class StoredIssuers {
         SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
   }
 
+  /** Reports and plans ask for them once for each row, and each time would need a scan of the database. */
+  @SuppressWarnings("ReferenceEquality") // a snapshot can replace a state with an equal one
+  private List<IssuerHead> heads(int tenant) {
+    LogState state = log.state();
+    Heads heads = newestHeads;
+    if (heads == null || heads.state != state) {
+      heads = new Heads(state, new ConcurrentHashMap<>());
+      newestHeads = heads;
+    }
+    return heads.byTenant.computeIfAbsent(tenant, log::issuers);
+  }
+
   /** The entries that hold the definitions of a tenant's current issuers. Needs no keys. */
   public List<Long> definitionSequences(int tenant) {
-    return log.issuers(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::lastSequence).toList();
+    return heads(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::lastSequence).toList();
   }
 
   /** The same as of the entry at {@code upTo}. */
   public List<Long> definitionSequences(int tenant, long upTo) {
-    return log.issuers(tenant).stream().map(head -> definitionSequence(head, upTo)).filter(sequence -> sequence != 0)
+    return heads(tenant).stream().map(head -> definitionSequence(head, upTo)).filter(sequence -> sequence != 0)
         .toList();
   }
 
   /** The entries that deleted a tenant's issuers, unless their names are in use again. Needs no keys. */
   public List<Long> deletionSequences(int tenant) {
-    return log.issuers(tenant).stream().filter(head -> !head.exists()).map(IssuerHead::lastSequence).toList();
+    return heads(tenant).stream().filter(head -> !head.exists()).map(IssuerHead::lastSequence).toList();
   }
 
   /** The definition in the entry at {@code sequence}: JSON text. */

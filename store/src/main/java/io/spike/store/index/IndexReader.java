@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -291,16 +292,23 @@ public final class IndexReader {
 
   /** All-time uses of the secret at a path, by identity and version. */
   public List<SecretUseSummary> usesOf(String path) {
-    return merge(index.usesOf(path, position -> packedRecord(path, position)), summary.usesOf(path));
+    return merge(index.usesOf(path, position -> recordAt(position, summary.usesOf(path))), summary.usesOf(path));
   }
 
   /** The same for many paths, and faster. To bound its memory, it omits those with more than {@code maxUses}. */
   public Map<String, List<SecretUseSummary>> usesOf(List<String> paths, int maxUses) {
-    Map<String, List<SecretUseSummary>> indexed = index.usesOf(paths, maxUses, this::packedRecord);
-    boolean hasPacked = !summary.isEmpty();
+    // Read after the index, so that a record which is packed meanwhile is in one of them.
+    AtomicReference<Map<String, List<SecretUseSummary>>> summarized = new AtomicReference<>();
+    Function<String, List<SecretUseSummary>> packed = path -> {
+      if (summarized.get() == null) {
+        summarized.set(summary.usesOf(paths, maxUses));
+      }
+      List<SecretUseSummary> found = summarized.get().getOrDefault(path, List.of());
+      return found.size() <= maxUses ? found : summary.usesOf(path);
+    };
     Map<String, List<SecretUseSummary>> uses = new HashMap<>();
-    indexed.forEach((path, found) -> {
-      List<SecretUseSummary> all = merge(found, hasPacked ? summary.usesOf(path) : List.of());
+    index.usesOf(paths, maxUses, (path, position) -> recordAt(position, packed.apply(path))).forEach((path, found) -> {
+      List<SecretUseSummary> all = merge(found, packed.apply(path));
       if (all.size() <= maxUses) {
         uses.put(path, all);
       }
@@ -308,9 +316,9 @@ public final class IndexReader {
     return uses;
   }
 
-  private Optional<IndexedRecord> packedRecord(String path, IndexedRecord.Position position) {
-    return summary.usesOf(path).stream().map(SecretUseSummary::newestRecord)
-        .filter(record -> record.position().equals(position)).findFirst();
+  private static Optional<IndexedRecord> recordAt(IndexedRecord.Position position, List<SecretUseSummary> uses) {
+    return uses.stream().map(SecretUseSummary::newestRecord).filter(record -> record.position().equals(position))
+        .findFirst();
   }
 
   private List<SecretUseSummary> merge(List<SecretUseSummary> indexed, List<SecretUseSummary> packed) {

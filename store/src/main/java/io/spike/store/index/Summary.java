@@ -17,6 +17,7 @@ import io.spike.store.segment.SummaryRow;
 import io.spike.store.tenant.TenantPath;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class Summary {
   private final Map<Grant, Long> grantTimes = new HashMap<>();
   private final Map<Integer, Long> expiryTimes = new HashMap<>();
   private long grantsRevision;
+  private boolean hasPacked;
 
   private record Grant(int owner, String rule) {}
 
@@ -90,20 +92,39 @@ public final class Summary {
     return read(SegmentKeys.summary(SummaryTable.IDENTITIES.code(), tenant, actor));
   }
 
-  /** A request is recorded in the system tenant if its own lost its keys at that moment. */
   List<SecretUseSummary> usesOf(String path) {
+    return usesOf(List.of(path), Integer.MAX_VALUE).getOrDefault(path, List.of());
+  }
+
+  /**
+   * A request is recorded in the system tenant if its own lost its keys at that moment.
+   *
+   * @param maxUses a list that is longer than this may be incomplete
+   */
+  Map<String, List<SecretUseSummary>> usesOf(Collection<String> paths, int maxUses) {
     if (isEmpty()) {
-      return List.of();
+      return Map.of();
     }
     byte table = SummaryTable.USES.code();
-    return Stream.of(SYSTEM, unsealedState.tenants().number(TenantPath.tenantOfPrefix(path)).orElse(SYSTEM)).distinct()
-        .flatMap(tenant -> unsealedState.keys().of(tenant).stream())
-        .flatMap(keys -> read(SegmentKeys.summary(table, keys.tenant(), keys.blindSummaryName(table, path))).stream())
+    List<byte[]> prefixes = paths.stream().distinct()
+        .flatMap(
+            path -> Stream.of(SYSTEM, unsealedState.tenants().number(TenantPath.tenantOfPrefix(path)).orElse(SYSTEM))
+                .distinct().flatMap(tenant -> unsealedState.keys().of(tenant).stream())
+                .map(keys -> SegmentKeys.summary(table, keys.tenant(), keys.blindSummaryName(table, path))))
         .toList();
+    Map<String, List<SecretUseSummary>> uses = new HashMap<>();
+    log.segments().scanEach(prefixes, (key, row) -> decode(key, row).map(use -> {
+      List<SecretUseSummary> found = uses.computeIfAbsent(use.newestRecord().access().path(), _ -> new ArrayList<>());
+      found.add(use);
+      return found.size() <= maxUses;
+    }).orElse(true));
+    return uses;
   }
 
   boolean isEmpty() {
-    return log.storage().packedUpTo() == 0;
+    // What is packed stays packed.
+    hasPacked = hasPacked || log.storage().packedUpTo() != 0;
+    return !hasPacked;
   }
 
   /** Visits the uses of whole paths until {@code limit} is reached, in one tenant or, for null, in all. */

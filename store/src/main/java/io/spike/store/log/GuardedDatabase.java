@@ -138,6 +138,16 @@ final class GuardedDatabase implements Rows {
     }
   }
 
+  @Override
+  public void scanEach(Family family, List<byte[]> prefixes, Database.RowVisitor row) {
+    lock.readLock().lock();
+    try {
+      requireOpen().scanEach(family, prefixes, row);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   void write(List<Change> changes) throws IOException {
     withReadLock(() -> cache.write(changes, () -> requireOpen().write(changes)));
   }

@@ -32,6 +32,10 @@ public record SegmentCatalog(Rows rows) {
     rows.scan(Family.PAYLOADS, prefix, from, row);
   }
 
+  public void scanEach(List<byte[]> prefixes, Database.RowVisitor row) {
+    rows.scanEach(Family.PAYLOADS, prefixes, row);
+  }
+
   /** The tile of the packed range that includes {@code sequence}. */
   public Optional<Tile> tile(long sequence) {
     List<Tile> found = new ArrayList<>(1);

@@ -1,7 +1,6 @@
 package io.spike.store.tenant;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +13,8 @@ public record TenantPath(String tenant, String path) {
 
   /** Valid tenant names. */
   public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
-  private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/(.+)", Pattern.DOTALL);
+  private static final String ROOT = "tenants/";
+  private static final int MAX_NAME_LENGTH = 63;
   private static final Pattern RESERVED = Pattern.compile("/*tenants(/.*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   /**
@@ -31,13 +31,24 @@ public record TenantPath(String tenant, String path) {
 
   /** As {@link #parse}; empty where that throws. */
   public static Optional<TenantPath> find(String full) {
-    Matcher inTenant = IN_TENANT.matcher(full);
-    if (inTenant.matches()) {
-      return Optional.of(new TenantPath(inTenant.group(1), inTenant.group(2)));
+    int slash = full.startsWith(ROOT) ? full.indexOf('/', ROOT.length()) : -1;
+    if (slash >= 0 && slash < full.length() - 1 && isName(full, ROOT.length(), slash)) {
+      return Optional.of(new TenantPath(full.substring(ROOT.length(), slash), full.substring(slash + 1)));
     }
     return full.isEmpty() || RESERVED.matcher(full).matches()
         ? Optional.empty()
         : Optional.of(new TenantPath("", full));
+  }
+
+  /** As {@link #NAME}, which is too slow for the dozens of times that each request asks. */
+  private static boolean isName(String text, int from, int to) {
+    for (int i = from; i < to; i++) {
+      char c = text.charAt(i);
+      if (!((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c == '-' && i > from))) {
+        return false;
+      }
+    }
+    return to > from && to - from <= MAX_NAME_LENGTH;
   }
 
   /** The tenant that holds every path with this prefix; empty unless it starts with {@code tenants/<name>/}. */
