@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -128,11 +129,16 @@ final class CredentialSearch {
     Collection<String> managed = settings.isEmpty() || !mayAdd
         ? Set.of()
         : new SecretRemedies(scan).managedKeys(names.fullPath(source));
-    settings.stream().flatMap(field -> mayAdd && index.hasRoomForSetting() && !managed.contains(field.key())
-        && served.stream().anyMatch(version -> !keysWith(version, field.hashes()).isEmpty())
-            ? Stream.of(index.add(source, source, field, item.finding))
-            : index.at(source, field).stream())
-        .distinct().toList().forEach(credential -> addSettingPlaces(credential, served));
+    Set<Credential> followed = new LinkedHashSet<>();
+    for (ValueField field : settings) {
+      if (mayAdd && index.hasRoomForSetting() && !managed.contains(field.key())
+          && served.stream().anyMatch(version -> !keysWith(version, field.hashes()).isEmpty())) {
+        followed.add(index.add(source, source, field, item.finding));
+      } else {
+        index.at(source, field).ifPresent(followed::add);
+      }
+    }
+    followed.forEach(credential -> addSettingPlaces(credential, served));
   }
 
   /** Whoever may not read a version gets what the last scan has stored, because a comparison could confirm a guess. */

@@ -2,6 +2,7 @@ package io.spike.nexus.incident;
 
 import io.spike.api.IncidentEvent;
 import io.spike.api.Position;
+import io.spike.nexus.inspect.exposure.Memo;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.UpgradeEntry;
 import io.spike.store.EventStore;
@@ -17,8 +18,44 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the sequences and tenant numbers that incidents store into names. Thread-safe. */
-record EntryNames(EventStore store) {
+/** Turns the sequences and tenant numbers that incidents store into names. Thread-safe, unless it is {@link #forScan}. */
+class EntryNames {
+
+  private final EventStore store;
+
+  EntryNames(EventStore store) {
+    this.store = store;
+  }
+
+  /** Remembers the facts about each entry, for which a scan asks dozens of times. */
+  static EntryNames forScan(EventStore store) {
+    return new EntryNames(store) {
+      private final Memo<Long, Header> headers = new Memo<>();
+      private final Memo<Long, Long> secrets = new Memo<>();
+      private final Memo<Long, Boolean> values = new Memo<>();
+      private final Memo<Long, String> paths = new Memo<>();
+
+      @Override
+      Header header(long entry) {
+        return headers.get(entry, super::header);
+      }
+
+      @Override
+      long secretOf(long entry) {
+        return secrets.get(entry, super::secretOf);
+      }
+
+      @Override
+      boolean hasValue(long entry) {
+        return values.get(entry, super::hasValue);
+      }
+
+      @Override
+      String fullPath(long entry) {
+        return paths.get(entry, super::fullPath);
+      }
+    };
+  }
 
   Header header(long entry) {
     return store.log().requireEntry(entry).header();

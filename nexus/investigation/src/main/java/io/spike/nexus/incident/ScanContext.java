@@ -6,10 +6,12 @@ import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.inspect.exposure.ExposedValues;
 import io.spike.nexus.inspect.exposure.ExposureReports;
+import io.spike.nexus.inspect.exposure.Memo;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.IssuerHistory;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
@@ -31,9 +33,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param viewer whose authority decides which values are compared, and which copies are shown
  * @param now one time for the whole scan, in nanoseconds since 1970
+ * @param states of secrets, by full path
  */
 record ScanContext(Services services, StoredIncident incident, Principal viewer, IndexReader indexReader,
-    ExposedValues values, long now) {
+    ExposedValues values, long now, EntryNames names, Memo<String, SecretState> states) {
+
+  ScanContext(Services services, StoredIncident incident, Principal viewer, IndexReader indexReader,
+      ExposedValues values, long now) {
+    this(services, incident, viewer, indexReader, values, now, EntryNames.forScan(services.store), new Memo<>());
+  }
 
   /** A request is timed by its node's clock, and a change by the leader's. */
   static final long CLOCK_SKEW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,10 +57,6 @@ record ScanContext(Services services, StoredIncident incident, Principal viewer,
 
   IssuerHistory issuers() {
     return services.issuers;
-  }
-
-  EntryNames names() {
-    return new EntryNames(services.store);
   }
 
   Opening opening() {

@@ -105,8 +105,8 @@ record SecretRemedies(ScanContext scan) {
 
   SecretState stateOf(String path) {
     TenantPath at = TenantPath.parse(path);
-    return scan.services().metadata().latest().secret(scan.store().tenants().number(at.tenant()).orElseThrow(),
-        at.path());
+    return scan.states().get(path, _ -> scan.services().metadata().latest()
+        .secret(scan.store().tenants().number(at.tenant()).orElseThrow(), at.path()));
   }
 
   /** The keys of a secret that its own rule or another one writes. */

@@ -29,6 +29,8 @@ final class SecretLookup {
   private final MetadataReader.Snapshot metadata;
   private final ComparisonOptions options;
   private final Map<String, Set<String>> ignoredKeysByPath = new HashMap<>();
+  private final Memo<Long, VersionAt> versions = new Memo<>();
+  private final Memo<TenantPath, Optional<SecretState>> settings = new Memo<>();
 
   /** A version of the secret at a full path, and the entry that wrote it. */
   record VersionAt(String path, Secret secret, long number, long sequence) {
@@ -118,10 +120,14 @@ final class SecretLookup {
   }
 
   private Optional<SecretState> settings(TenantPath at) {
-    return tenantOf(at).map(tenant -> metadata.secretWithoutVersions(tenant, at.path()));
+    return settings.get(at, _ -> tenantOf(at).map(tenant -> metadata.secretWithoutVersions(tenant, at.path())));
   }
 
   VersionAt writtenAt(long sequence) {
+    return versions.get(sequence, this::loadVersion);
+  }
+
+  private VersionAt loadVersion(long sequence) {
     Header header = store.log().requireEntry(sequence).header();
     String path = store.history().descriptor(sequence)
         .orElseThrow(() -> new SealedException("a tenant's keys became unavailable during the query; retry")).path();
