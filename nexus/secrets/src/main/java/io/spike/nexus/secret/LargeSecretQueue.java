@@ -5,6 +5,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.RequestScope;
 import io.spike.store.EventStore;
+import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.secret.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,16 +45,11 @@ final class LargeSecretQueue {
     }
   }
 
+  /** By the sizes in the entries' headers, because many requests would decrypt a large value at once. */
   private boolean areLarge(List<SecretState.Version> versions) {
-    long bytes = 0;
-    for (SecretState.Version version : versions) {
-      try (SecretValue value = SecretValue.read(store, version.stored()).orElse(null)) {
-        bytes += value == null ? 0 : value.json().length;
-      }
-      if (bytes > MAX_SMALL_KIB * 1024) {
-        return true;
-      }
-    }
-    return false;
+    return versions.stream().map(SecretState.Version::stored).filter(Secret.Version::hasValue)
+        .flatMap(version -> store.log().entry(version.sequence()).stream())
+        .flatMap(entry -> entry.header().payload(PayloadType.VALUE).stream())
+        .mapToLong(PayloadInfo::size).sum() > MAX_SMALL_KIB * 1024;
   }
 }
