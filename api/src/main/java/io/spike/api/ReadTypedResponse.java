@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param data a JSON object as it was written, without whitespace; null for a version without values
  * @param err null on success
  * @param hasCustomMetadata whether the secret has custom metadata, which this response omits
- * @param newest whether no later version exists, not even a deleted one; earlier releases omit it
+ * @param newest whether no later version exists, not even a deleted one; false without the metadata permission, and earlier releases omit it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
