@@ -21,6 +21,9 @@ final class ScaleRun {
 
   private static final int FLOOD_CLIENTS = 64;
   private static final Duration IDLE_PROBE = Duration.ofSeconds(5);
+  private static final Duration IDLE_CHECK = Duration.ofMillis(200);
+  private static final double IDLE_CPU_SECONDS = 0.04;
+  private static final int MAX_IDLE_CHECKS = 150;
   private static final double TICKS_PER_SECOND = 100;
 
   /**
@@ -49,6 +52,7 @@ final class ScaleRun {
   Result run(ScaleStep step) throws Exception {
     if (step.has("new-ca"))
       replaceCa();
+    awaitIdle();
     if (!step.has("reader") && !step.has("writer"))
       return measure(step);
     try (SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(Duration.ofMinutes(2)))) {
@@ -66,6 +70,16 @@ final class ScaleRun {
       double worst = worstDuring(task, request);
       Result result = task.get();
       return new Result(result.elapsed, result.nodeCpu, result.cliCpu, worst, usual, result.failure);
+    }
+  }
+
+  /** Otherwise a step would share the processors with the compaction and JIT compilation that earlier ones have caused. */
+  private void awaitIdle() throws InterruptedException {
+    for (int i = 0; i < MAX_IDLE_CHECKS; i++) {
+      double before = nodeCpu();
+      Thread.sleep(IDLE_CHECK);
+      if (nodeCpu() - before <= IDLE_CPU_SECONDS)
+        return;
     }
   }
 
