@@ -4,6 +4,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
+import io.spike.cli.command.UndoAdvice;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class ExposureWarnings {
   private static List<String> checkAll(SpikeClient client, Console console, Set<String> paths, String advice) {
     String folder = paths.size() == 1
         ? paths.iterator().next()
-        : FolderOperations.commonFolder(paths).replaceFirst("/$", "");
+        : UndoAdvice.commonFolder(paths).replaceFirst("/$", "");
     try (Progress _ = Progress.start(console, "checking for exposed values")) {
       Set<String> gaps = new TreeSet<>();
       List<String> warnings = new ArrayList<>();

@@ -100,17 +100,6 @@ public final class FolderOperations {
           + ", where the rotation controller keeps pending values");
   }
 
-  /** The prefix of the deepest folder that has all the paths; empty for the root. */
-  static String commonFolder(Collection<String> paths) {
-    String folder = paths.stream().findAny().orElse("");
-    folder = folder.substring(0, folder.lastIndexOf('/') + 1);
-    for (String path : paths) {
-      while (!path.startsWith(folder))
-        folder = folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1);
-    }
-    return folder;
-  }
-
   /** A request ID identifies one write, and these commands make several. */
   public static void rejectRequestId(ParsedArguments parsed) throws CommandException {
     if (parsed.has(GlobalOptions.REQUEST_ID))

@@ -4,6 +4,7 @@ import io.spike.api.ListKeysRequest;
 import io.spike.api.ListKeysResponse;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -51,15 +52,23 @@ public final class SecretWordSearch extends ClusterVerb {
     String prefix = parsed.has(FOLDER) ? FolderOperations.prefix(parsed.value(FOLDER, "")) : "";
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     ListKeysRequest request = new ListKeysRequest(prefix, words, "", null, parsed.has(SecretList.DELETED), "", 0);
-    return client -> search(client, request, renderer, console);
+    return client -> {
+      try (Progress progress = Progress.start(console, "searching", "pages", 0)) {
+        return search(client, request, renderer, console, progress);
+      }
+    };
   }
 
-  private static int search(SpikeClient client, ListKeysRequest first, Renderer renderer, Console console)
-      throws CommandException {
+  private static int search(SpikeClient client, ListKeysRequest first, Renderer renderer, Console console,
+      Progress progress) throws CommandException {
     Set<String> skipped = new TreeSet<>();
     int unsearched = 0;
     for (ListKeysRequest request = first;;) {
       ListKeysResponse page = FolderKeys.fetchPage(client, request);
+      progress.advance(1);
+      // From the first match on, the output shows the progress.
+      if (!page.secrets().isEmpty() || page.next().isEmpty())
+        progress.close();
       for (ListKeysResponse.SecretKeys secret : page.secrets()) {
         Fields fields = new Fields().add("path", secret.path()).add("keys", secret.keys());
         String note = secret.deleted() ? "deleted" : String.join(", ", secret.keys());

@@ -69,7 +69,7 @@ record ForeignAccessProbe(SpikeClient client, String trustDomain, List<TenantDet
 
   private boolean isAllowed(String idPath, String path, String action) {
     try {
-      return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action))
+      return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action, /* rulesOnly= */ true))
           .isGrantedToAnyCredential();
     } catch (SpikeException e) {
       // While a node does not know this permission, no policy can grant it.

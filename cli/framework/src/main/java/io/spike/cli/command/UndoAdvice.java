@@ -74,6 +74,11 @@ public final class UndoAdvice {
         + " --as-of " + from + " --until " + until;
   }
 
+  /** The prefix of the deepest folder that has all the paths; empty for the root. */
+  public static String commonFolder(Collection<String> paths) {
+    return paths.stream().map(UndoAdvice::folderOf).reduce(UndoAdvice::commonFolder).orElse("");
+  }
+
   private static String folderOf(String path) {
     return path.substring(0, path.lastIndexOf('/') + 1);
   }

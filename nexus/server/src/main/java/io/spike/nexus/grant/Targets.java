@@ -142,6 +142,8 @@ record Targets(EventStore store, Call call, ReadView view) {
   /** The grants on exactly this target among one tenant's policies. */
   List<GrantPolicy> grantsOn(GrantTarget target, String tenant) {
     return view.tenantNumber(tenant).stream().flatMap(number -> view.policies(number).stream())
+        .filter(policy -> target.toString().startsWith(policy.pathPrefix())
+            || target.kind() == GrantTarget.Kind.TRANSIT_KEY)
         .flatMap(policy -> GrantPolicy.of(policy).stream()).filter(grant -> grant.target().equals(target)).toList();
   }
 

@@ -55,8 +55,12 @@ public final class AccessExplainer {
     this.rules = rules;
   }
 
-  /** {@code path} must be in the caller's scope. */
-  public Result<ExplainAnswer> explain(Call call, String subject, String path, Permission action) throws Exception {
+  /**
+   * @param path must be in the caller's scope
+   * @param rulesOnly see {@link io.spike.api.ExplainRequest}
+   */
+  public Result<ExplainAnswer> explain(Call call, String subject, String path, Permission action, boolean rulesOnly)
+      throws Exception {
     call.permissions().requireWithinScope(path);
     List<AccessRequest> requests = AccessRequest.exercising(action, path);
     Permission permission = requests.getFirst().permission();
@@ -73,9 +77,10 @@ public final class AccessExplainer {
       List<SubjectIdentity> identities = ids.isEmpty()
           ? new SubjectIdentities(issuers, recorded).of(name, List.of(TenantPath.tenantOfPrefix(path)))
           : List.of();
+      KnownIdentities known = rules.identities(call, view, indexReader);
       List<List<Option>> byId = ids.isEmpty()
           ? List.of(optionsOf(identities))
-          : ids.stream().map(rules.identities(call, view, indexReader)::optionsOf).toList();
+          : ids.stream().map(id -> rulesOnly ? known.optionsOf(id, List.of()) : known.optionsOf(id)).toList();
       List<Option> options = byId.stream().flatMap(List::stream).toList();
       List<Outcome> outcomes = options.stream()
           .map(option -> new Outcome(option, option.rejection().isEmpty()
@@ -89,7 +94,7 @@ public final class AccessExplainer {
           .orElseThrow();
       boolean hasSeveralIds = options.stream().map(each -> each.principal().toString()).distinct().count() > 1;
       long epoch = view.position().clusterEpoch();
-      boolean lacksPolicy = best.verdict.decision() instanceof AuthorizationDecision.Denied denied
+      boolean lacksPolicy = !rulesOnly && best.verdict.decision() instanceof AuthorizationDecision.Denied denied
           && !denied.isPermanent() && !DenialReason.isDueToToken(denied.rule());
       return new ExplainAnswer(best.verdict.succeeds(),
           best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()

@@ -100,7 +100,8 @@ public final class KnownIdentities {
     return optionsOf(id, newestRecords(id.toString()).toList());
   }
 
-  private List<CredentialFinder.Option> optionsOf(SpiffeId id, List<IndexedRecord> records) {
+  /** @param records those of the identity, which show the credentials that it has used */
+  List<CredentialFinder.Option> optionsOf(SpiffeId id, List<IndexedRecord> records) {
     return credentials.optionsOf(authorizer.principal(id),
         records.stream().filter(IndexedRecord::showsCredential).map(record -> record.access().login()).toList(),
         visibleTenant);

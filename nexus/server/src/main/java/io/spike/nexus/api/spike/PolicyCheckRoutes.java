@@ -35,7 +35,7 @@ public final class PolicyCheckRoutes {
     return List.of(
         route(PolicyEndpoints.EXPLAIN,
             (call, request) -> explainer.explain(call, request.spiffeId(), request.path(),
-                Permission.ofWireName(request.action()).orElseThrow()))
+                Permission.ofWireName(request.action()).orElseThrow(), request.rulesOnly()))
             .authorizedOn(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
         route(PolicyEndpoints.LINT, routes::lint).authorizedOn(PolicyCheckRoutes::resource)
