@@ -12,7 +12,6 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -47,7 +47,8 @@ class EntryNames {
 
       @Override
       boolean hasValue(long entry) {
-        return values.get(entry, super::hasValue);
+        return hasKeys(header(entry).tenant())
+            && values.get(entry, _ -> store.log().hasPayload(entry, PayloadType.VALUE));
       }
 
       @Override

@@ -30,7 +30,7 @@ final class SecretLookup {
   private final ComparisonOptions options;
   private final Map<String, Set<String>> ignoredKeysByPath = new HashMap<>();
   private final Memo<Long, VersionAt> versions = new Memo<>();
-  private final Memo<TenantPath, Optional<SecretState>> settings = new Memo<>();
+  private final Memo<TenantPath, SecretState> settings = new Memo<>();
 
   /** A version of the secret at a full path, and the entry that wrote it. */
   record VersionAt(String path, Secret secret, long number, long sequence) {
@@ -120,17 +120,25 @@ final class SecretLookup {
   }
 
   private Optional<SecretState> settings(TenantPath at) {
-    return settings.get(at, _ -> tenantOf(at).map(tenant -> metadata.secretWithoutVersions(tenant, at.path())));
+    return tenantOf(at).map(tenant -> settings.get(at, _ -> metadata.secretWithoutVersions(tenant, at.path())));
   }
 
   VersionAt writtenAt(long sequence) {
-    return versions.get(sequence, this::loadVersion);
+    VersionAt version = versions.get(sequence, this::loadVersion);
+    if (tenantOf(TenantPath.parse(version.path())).isEmpty()) {
+      throw keysUnavailable();
+    }
+    return version;
+  }
+
+  private static SealedException keysUnavailable() {
+    return new SealedException("a tenant's keys became unavailable during the query; retry");
   }
 
   private VersionAt loadVersion(long sequence) {
     Header header = store.log().requireEntry(sequence).header();
     String path = store.history().descriptor(sequence)
-        .orElseThrow(() -> new SealedException("a tenant's keys became unavailable during the query; retry")).path();
+        .orElseThrow(SecretLookup::keysUnavailable).path();
     return new VersionAt(new TenantPath(store.tenants().name(header.tenant()).orElseThrow(), path).fullPath(),
         store.log().secret(header.tenant(), header.stream()).orElseThrow(), header.version(), sequence);
   }
