@@ -43,6 +43,10 @@ public record GranteeResolver(VisibleIssuers issuers, String tenant) {
 
   /** Empty where {@link #resolve} throws. */
   public Optional<Grantee> find(String subject) {
+    return issuers.grantees.computeIfAbsent(List.of(tenant, subject), _ -> lookUp(subject));
+  }
+
+  private Optional<Grantee> lookUp(String subject) {
     try {
       return Optional.of(resolve(issuers.parse(subject)));
     } catch (Failure _) {

@@ -26,6 +26,8 @@ public final class VisibleIssuers {
   private final Principal caller;
   private final long upTo;
   private final Map<String, List<IssuerView>> byTenant = new HashMap<>();
+  /** What {@link GranteeResolver} has found, by tenant and subject. A list of access asks several times for each. */
+  final Map<List<String>, Optional<Grantee>> grantees = new HashMap<>();
 
   public VisibleIssuers(KnownCallers callers, Principal caller, long upTo) {
     this.callers = callers;
@@ -47,6 +49,7 @@ public final class VisibleIssuers {
       throw Failure.badRequest("a role of issuer '" + draft.name() + "' has an invalid SPIFFE ID: " + e.getMessage());
     }
     byTenant.put(draft.tenant(), next);
+    grantees.clear();
   }
 
   /** In a pilot's request, an issuer without a tenant is its own if there is no system issuer of that name. */

@@ -25,6 +25,8 @@ final class PlaceDoubts {
   private final PlaceHistory history;
   private final Predicate<DecryptedDescriptor> isBySubject;
   private final Map<Version, Long> firstUses = new HashMap<>();
+  private final Map<Credential, List<Long>> sourcesByCredential = new HashMap<>();
+  private final Map<Credential, Boolean> isCommon = new HashMap<>();
 
   private record Version(String path, long number) {}
 
@@ -40,7 +42,7 @@ final class PlaceDoubts {
   }
 
   List<String> ofMatch(Occurrence occurrence) {
-    List<Long> sources = sourcesOf(occurrence.credential());
+    List<Long> sources = sourcesByCredential.computeIfAbsent(occurrence.credential(), this::sourcesOf);
     List<String> doubts = new ArrayList<>();
     int tenant = names.header(occurrence.entry()).tenant();
     if (!sources.isEmpty() && sources.stream().noneMatch(source -> names.header(source).tenant() == tenant)) {
@@ -53,7 +55,7 @@ final class PlaceDoubts {
           ? "it got the value after the exposure"
           : "it may have got the value after the exposure");
     }
-    if (isCommon(occurrence.credential()) && !isOnlySource(occurrence)) {
+    if (isCommon.computeIfAbsent(occurrence.credential(), PlaceDoubts::isCommon) && !isOnlySource(occurrence)) {
       doubts.add("the value is short or a common word, so the match may be a coincidence");
     }
     return doubts;

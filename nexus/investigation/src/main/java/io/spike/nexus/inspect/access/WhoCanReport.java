@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,8 +60,11 @@ public final class WhoCanReport {
       long epoch = view.position().clusterEpoch();
       AccessEvaluator evaluator = rules.evaluator(call, view).countingOnDemand();
       List<WhoCanAnswer.Able> identities = new ArrayList<>();
+      Predicate<Principal> isCandidate = permission == Permission.GET || permission == Permission.READ
+          ? possibleReaders(path, requests, evaluator)
+          : _ -> true;
       for (KnownIdentities.Identity identity : known) {
-        identity.principals().stream().map(principal -> evaluator.decide(principal, requests))
+        identity.principals().stream().filter(isCandidate).map(principal -> evaluator.decide(principal, requests))
             .filter(Verdict::isGranted).min(Comparator.comparing(verdict -> !limitation(permission, verdict).isEmpty()))
             .ifPresent(verdict -> identities.add(new WhoCanAnswer.Able(identity.id(),
                 verdict.rule() + limitation(permission, verdict),
@@ -104,6 +108,17 @@ public final class WhoCanReport {
       return new WhoCanAnswer(identities, List.copyOf(patterns), null, gaps,
           List.copyOf(grants), evaluator.unavailable(requests.getFirst()));
     };
+  }
+
+  /** Few policies apply to one secret, and matching their callers is far cheaper than a decision for every identity. */
+  private static Predicate<Principal> possibleReaders(String path, List<AccessRequest> requests,
+      AccessEvaluator evaluator) {
+    List<ActivePolicy> applying = evaluator.policySetsFor(path).stream().flatMap(set -> set.all().stream())
+        .filter(policy -> requests.stream().anyMatch(request -> policy.appliesTo(path, request.permission()))).toList();
+    return principal -> !principal.roles().isEmpty() || principal.scope().isPresent()
+        || applying.stream().anyMatch(policy -> policy.text().isForGroup()
+            ? principal.credential().groups().get().stream().anyMatch(policy::matchesCaller)
+            : policy.matchesCaller(principal.toString()));
   }
 
   /** The answer to who can write includes everyone who can delete or undelete. */
