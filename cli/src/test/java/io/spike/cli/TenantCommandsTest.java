@@ -248,7 +248,7 @@ class TenantCommandsTest {
             "{'names':[{'path':'tenants/acme/api/a'},{'path':'tenants/acme/db/creds'}],'next':''}")
         .respond("/v1/acl/explain", 200, DENIED)
         .respond("/v1/acl/explain {'spiffeid':'spiffe://spike.ist/tenancy-check','path':'tenants/acme/db/creds',"
-            + "'action':'read'}", 200, DENIED.replace("false", "true"));
+            + "'action':'read','rulesOnly':true}", 200, DENIED.replace("false", "true"));
     Result broken = shell.run("tenancy check --level 3");
     assertThat(broken.exitCode()).as(broken.err()).isEqualTo(ExitCode.CHANGES);
     assertThat(broken.out().lines().skip(1).limit(8).map(line -> line.replaceAll(" +", " "))).containsExactly(

@@ -20,9 +20,8 @@ record ForeignAccessProbe(SpikeClient client, String trustDomain, List<TenantDet
   private static final int MAX_SECRETS = 10;
   private static final String ACTIVE = "active";
 
-  List<String> findViolations(TenantDetails tenant) {
+  List<String> findViolations(TenantDetails tenant, List<String> paths) {
     List<String> violations = new ArrayList<>();
-    List<String> paths = pathsToProbe(tenant);
     for (String idPath : List.of("/tenant/" + otherTenantName(tenant) + "/workload/tenancy-check",
         "/tenancy-check")) {
       describeAllowedAccess(idPath, paths, "read")
@@ -36,7 +35,7 @@ record ForeignAccessProbe(SpikeClient client, String trustDomain, List<TenantDet
   }
 
   /** Paths to probe: a sample of the tenant's secrets from as many folders as possible, and one unused path. */
-  private List<String> pathsToProbe(TenantDetails tenant) {
+  List<String> pathsToProbe(TenantDetails tenant) {
     String root = "tenants/" + tenant.name() + "/";
     List<String> secrets = listSecrets(tenant, root);
     Map<String, String> byFolder = new LinkedHashMap<>();

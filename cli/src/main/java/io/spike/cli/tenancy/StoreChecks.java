@@ -9,6 +9,7 @@ import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs the checks of {@code spike tenancy check} on the secret store's tenants, policies and JWT issuers. */
@@ -26,8 +27,13 @@ final class StoreChecks {
         .toList();
     List<Finding> findings = findings(client, console, tenants);
     List<String> foreignAccess = new ArrayList<>();
-    BatchedTasks.ofTenants(client, console, "probing").map(tenants,
-        (batching, tenant) -> new ForeignAccessProbe(batching, trustDomain, tenants).findViolations(tenant),
+    // Outside the batches, which would wait for a tenant that is at its request limit.
+    List<Map.Entry<TenantDetails, List<String>>> samples = tenants.stream()
+        .map(tenant -> Map.entry(tenant, new ForeignAccessProbe(client, trustDomain, tenants).pathsToProbe(tenant)))
+        .toList();
+    BatchedTasks.ofTenants(client, console, "probing").map(samples,
+        (batching, sample) -> new ForeignAccessProbe(batching, trustDomain, tenants).findViolations(sample.getKey(),
+            sample.getValue()),
         foreignAccess::addAll);
     StoreIsolationCheck.StoreState storeState = new StoreIsolationCheck.StoreState(client, tenants, findings,
         foreignAccess);

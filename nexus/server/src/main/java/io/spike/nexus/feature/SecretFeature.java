@@ -80,7 +80,7 @@ public final class SecretFeature {
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(NonSecretKeyRoutes.of(secrets));
-      routes.addAll(TypedSecretRoutes.of(secrets, store));
+      routes.addAll(TypedSecretRoutes.of(secrets));
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));
       routes.addAll(UndoRoutes.of(undo));

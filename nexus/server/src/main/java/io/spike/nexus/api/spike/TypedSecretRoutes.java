@@ -13,7 +13,6 @@ import io.spike.api.WriteTypedResponse;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.secret.AttributeRules;
 import io.spike.api.wire.RawJson;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -23,7 +22,6 @@ import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.TypedWrite;
 import io.spike.nexus.secret.VersionSelection;
-import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
@@ -40,15 +38,13 @@ import org.jspecify.annotations.Nullable;
 public final class TypedSecretRoutes {
 
   private final SecretService secrets;
-  private final EventStore store;
 
-  private TypedSecretRoutes(SecretService secrets, EventStore store) {
-    this.store = store;
+  private TypedSecretRoutes(SecretService secrets) {
     this.secrets = secrets;
   }
 
-  public static List<SpikeRoute<?>> of(SecretService secrets, EventStore store) {
-    TypedSecretRoutes routes = new TypedSecretRoutes(secrets, store);
+  public static List<SpikeRoute<?>> of(SecretService secrets) {
+    TypedSecretRoutes routes = new TypedSecretRoutes(secrets);
     return List.of(
         rawRoute(SecretEndpoints.READ_TYPED, routes::read).authorizedOn(ReadTypedRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
@@ -64,13 +60,10 @@ public final class TypedSecretRoutes {
         request.ignoreValidity());
     try (SecretService.ValueWithAttributes typed = found.value()) {
       byte[] json = typed.value().json();
-      // Whether a deleted version exists is metadata.
-      boolean isNewest = call.permissions().allows(Operation.SECRET_METADATA, request.path(), store.state())
-          && typed.secret().selectedVersionNumber(VersionSelection.NEWEST) == typed.secret().currentVersionNumber();
       return Responses.json(SecretEndpoints.READ_TYPED.responseCodec().encode(
           new ReadTypedResponse(typed.secret().info(request.path()), RawJson.of(json).isNull() ? null : json, null,
               !typed.secret().metadata().customMetadata().isEmpty(),
-              isNewest)),
+              typed.secret().selectedVersionNumber(VersionSelection.NEWEST) == typed.secret().currentVersionNumber())),
           found.position());
     }
   }
