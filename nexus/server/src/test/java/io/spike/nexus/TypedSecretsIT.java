@@ -127,6 +127,17 @@ class TypedSecretsIT {
   }
 
   @Test
+  void onlyCallerWithMetadataLearnsThatVersionIsNewest() throws Exception {
+    ok(post(admin, SecretEndpoints.PUT_SECRET, "{'path':'" + path + "','values':" + VALUE + "}"));
+    String request = "{'path':'" + path + "'}";
+
+    assertThat(ok(post(granted("reader", "'read'"), SecretEndpoints.READ_TYPED, request)).body())
+        .contains("\"newest\":true");
+    assertThat(ok(post(granted("getter", "'get'"), SecretEndpoints.READ_TYPED, request)).body())
+        .doesNotContain("newest");
+  }
+
+  @Test
   void bindingChangesOnlyAfterEarlierVersionsAreDestroyed() throws Exception {
     String boundToCart = "{'type':'workload','spiffeId':'" + workload("cart") + "'}";
     create("db", RAW);

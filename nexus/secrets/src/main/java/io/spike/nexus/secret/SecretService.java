@@ -111,8 +111,13 @@ public final class SecretService {
     }
   }
 
-  /** The values of a secret's current version, with the secret at the same moment. The caller closes it. */
-  public record ValueWithAttributes(SecretState secret, SecretValue value) implements AutoCloseable {
+  /**
+   * The values of a secret's current version, with the secret at the same moment. The caller closes it.
+   *
+   * @param isKnownNewest whether no later version exists, not even a deleted one, and the caller may read that metadata
+   */
+  public record ValueWithAttributes(SecretState secret, SecretValue value,
+      boolean isKnownNewest) implements AutoCloseable {
 
     @Override
     public void close() {
@@ -191,7 +196,9 @@ public final class SecretService {
         if (view.isPast()
             || (found.version().number() == secret.currentVersionNumber()
                 && found.metadata().equals(secret.metadata()))) {
-          return new ValueWithAttributes(secret, found.value());
+          return new ValueWithAttributes(secret, found.value(),
+              secret.selectedVersionNumber(NEWEST) == secret.currentVersionNumber()
+                  && call.permissions().allows(Operation.SECRET_METADATA, path.fullPath(), view.state()));
         }
         found.close();
       }

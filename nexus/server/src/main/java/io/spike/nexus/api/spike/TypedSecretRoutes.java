@@ -21,7 +21,6 @@ import io.spike.nexus.secret.SecretFilter;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.TypedWrite;
-import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
@@ -62,8 +61,7 @@ public final class TypedSecretRoutes {
       byte[] json = typed.value().json();
       return Responses.json(SecretEndpoints.READ_TYPED.responseCodec().encode(
           new ReadTypedResponse(typed.secret().info(request.path()), RawJson.of(json).isNull() ? null : json, null,
-              !typed.secret().metadata().customMetadata().isEmpty(),
-              typed.secret().selectedVersionNumber(VersionSelection.NEWEST) == typed.secret().currentVersionNumber())),
+              !typed.secret().metadata().customMetadata().isEmpty(), typed.isKnownNewest())),
           found.position());
     }
   }
