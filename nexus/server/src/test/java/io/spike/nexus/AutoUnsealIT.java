@@ -1,6 +1,7 @@
 package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.api.ShardStorage;
 import io.spike.keeper.sealer.SealerAddress;
@@ -32,12 +33,12 @@ class AutoUnsealIT {
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
       String secret = "{\"path\":\"db\",\"values\":{\"v\":\"x\"}}";
       awaitStorage(cluster, ShardStorage.MEMORY_ONLY);
-      assertThat(pilot.post(SECRETS, secret).header("X-Spike-Reason")).isEqualTo("shards-not-exported");
+      assertThat(postUnlessLagging(pilot, secret).header("X-Spike-Reason")).isEqualTo("shards-not-exported");
       cluster.useSealers(index -> new SealerSettings(new SealerAddress.KeyFile(key), null, "keeper-" + index,
           data.resolve("shards-" + index)));
       restartKeepers(cluster);
       awaitStorage(cluster, ShardStorage.SAVED);
-      assertThat(pilot.post(SECRETS, secret).status()).isEqualTo(200);
+      assertThat(postUnlessLagging(pilot, secret).status()).isEqualTo(200);
 
       byte[] firstKey = Files.readAllBytes(key);
       Files.write(key, Base64.getEncoder().encode(Crypto.random(32)));
@@ -75,6 +76,12 @@ class AutoUnsealIT {
     for (int index = 0; index < 3; index++) {
       cluster.restartKeeper(index);
     }
+  }
+
+  /** The first secret waits for the leader's published status, which can be older than its view of the Keepers. */
+  private static RawHttps.Response postUnlessLagging(RawHttps client, String secret) {
+    return await().atMost(TestCluster.TIMEOUT).until(() -> client.post(SECRETS, secret),
+        response -> !"lagging".equals(response.header("X-Spike-Reason")));
   }
 
   private static void awaitStorage(TestCluster cluster, ShardStorage expected) {
