@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param progress whether pages should say how far the scan is
  * @param within for the rotation debt, at most 100 secrets or folders to list; their values may have been exposed
  *     anywhere. Earlier releases ignore it
- * @param withoutOpenCounts with {@code path}, for a hint: involves no other node, so counts and last times can lack ten
- *     minutes of repeated reads
+ * @param hint for a quick warning. With {@code path}, it involves no other node, so counts and last times can lack ten minutes
+ *     of repeated reads. With {@code within}, it can miss a value that was moved there from a version that is no longer kept
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
     String after, List<String> ignoreKeys, String login, @Nullable Boolean copies, boolean allKeys, long asCurrent,
-    boolean progress, List<String> within, boolean withoutOpenCounts) {
+    boolean progress, List<String> within, boolean hint) {
 
   public static final int MAX_WITHIN = 100;
 
@@ -64,26 +64,26 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
     return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login, copies, allKeys, asCurrent,
-        progress, within, withoutOpenCounts);
+        progress, within, hint);
   }
 
   public SecretUsesRequest withCopies(boolean follow) {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, follow, allKeys, asCurrent,
-        progress, within, withoutOpenCounts);
+        progress, within, hint);
   }
 
   public SecretUsesRequest withProgress() {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent, true,
-        within, withoutOpenCounts);
+        within, hint);
   }
 
   /** Returns this request for the debt of only these secrets or folders. */
   public SecretUsesRequest withinPaths(List<String> paths) {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent,
-        progress, paths, withoutOpenCounts);
+        progress, paths, hint);
   }
 
-  /** Returns this request with {@link #withoutOpenCounts}. */
+  /** Returns this request with {@link #hint}. */
   public SecretUsesRequest asHint() {
     return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, login, copies, allKeys, asCurrent,
         progress, within, true);

@@ -41,6 +41,18 @@ class ExposureWarningsIT {
   }
 
   @Test
+  void deletingFolderWarnsOfValueInTextThatWasReadInEarlierVersion(RealNexus nexus) {
+    nexus.run("secret put tenants/warned/source k=f3A9kQ27xLm0pZu8",
+        "secret put tenants/warned/texts/a url=postgres://app:f3A9kQ27xLm0pZu8@db/shop",
+        "secret put tenants/warned/texts/b --generate k");
+    nexus.expose("texts", "tenants/warned/source");
+    nexus.run("secret put tenants/warned/source --generate k");
+
+    assertThat(nexus.run("secret delete -r tenants/warned/texts --yes").err()).containsOnlyOnce(EXPOSED)
+        .contains("the values of tenants/warned/texts/a");
+  }
+
+  @Test
   void restoringExposedValuesWarns(RealNexus nexus) {
     String path = "tenants/warned/restored";
     nexus.run("secret put " + path + " --generate k");

@@ -71,7 +71,8 @@ final class ExposureWarnings {
       List<String> warnings = new ArrayList<>();
       client.audit().onGap(gap -> gaps.add(gap.reason()))
           .uses(
-              new SecretUsesRequest("", "", null, null, "").withinPaths(folder.isEmpty() ? List.of() : List.of(folder)))
+              new SecretUsesRequest("", "", null, null, "").withinPaths(folder.isEmpty() ? List.of() : List.of(folder))
+                  .asHint())
           .stream()
           .filter(use -> paths.contains(use.path()))
           .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,

@@ -72,7 +72,7 @@ class RepeatedReadsIT {
       other.ok(SecretEndpoints.SECRET_DETAILS.target(), path + "}");
       other.ok(PolicyEndpoints.LIST_ACCESS.target(), path + "}");
       other.ok(Routes.AUDIT_WHO_CAN, path + "}");
-      other.uses(path + ",'withoutOpenCounts':true}");
+      other.uses(path + ",'hint':true}");
       // These everyday requests leave the counts open.
       awaitCounts(cluster, DB, 1);
 

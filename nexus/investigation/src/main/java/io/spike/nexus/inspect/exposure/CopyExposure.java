@@ -113,6 +113,11 @@ final class CopyExposure {
         .forEach(use -> add(use, current, CopyLocator.rotatedKeys(credentials), false))));
   }
 
+  /** See {@link CopyLocator#possibleSourcesOf}. */
+  Stream<String> possibleSourcesOf(String path) {
+    return locator.possibleSourcesOf(path);
+  }
+
   private Stream<VersionAt> usedVersions(String path) {
     Set<Long> numbers = locator.usesOf(path).stream()
         .map(use -> use.newestRecord().access().version())

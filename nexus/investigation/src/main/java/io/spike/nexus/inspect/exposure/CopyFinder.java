@@ -10,6 +10,7 @@ import io.spike.nexus.inspect.value.ValueTable.Filter;
 import io.spike.store.EventStore;
 import io.spike.store.index.SecretUseSummary;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the versions that share a value with a given one, as far as {@link ComparisonRules} allow. For one page; not thread-safe. */
@@ -81,6 +84,15 @@ final class CopyFinder {
     Origin origin = rules.originOf(version);
     List<SecretUseSummary> readers = coverage.check(version, origin) ? List.of() : reads.get();
     return comparer.sideOf(version).map(side -> new Search(version, side, origin, readers).run()).orElse(List.of());
+  }
+
+  /** The entries of at least all kept versions that share a credential with this one. Compares nothing. */
+  LongStream candidatesFor(VersionAt version) {
+    return Stream.concat(index.withoutText().stream(),
+        comparer.sideOf(version).stream().flatMap(side -> index.probesOf(side, rules.mayRead(version)).stream())
+            .flatMapToInt(probe -> Arrays.stream(index.find(probe, Filter.CREDENTIALS))).distinct()
+            .mapToObj(index::candidate))
+        .mapToLong(Candidate::sequence);
   }
 
   private Optional<VersionAt> eligibleVersion(Candidate candidate) {

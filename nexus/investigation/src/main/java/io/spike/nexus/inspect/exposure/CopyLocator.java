@@ -90,10 +90,25 @@ final class CopyLocator {
   }
 
   List<CopyFinder.Copy> copiesOf(VersionAt version) {
+    return finder().find(version, () -> readsOf(version));
+  }
+
+  /** At least the secrets whose kept versions can reveal a value that this secret serves. */
+  Stream<String> possibleSourcesOf(String path) {
+    Stream<String> derived = secrets.credentials(path).stream()
+        .flatMap(credentials -> credentials.stored().derivedKeys().stream()).map(stored -> stored.key().fullPath(path));
+    return Stream.concat(derived, secrets.find(path).stream()
+        .flatMap(secret -> secret.versions().stream()
+            .map(version -> new VersionAt(path, secret, version.number(), version.sequence())))
+        .filter(secrets::isServed).flatMapToLong(version -> finder().candidatesFor(version))
+        .mapToObj(entry -> secrets.writtenAt(entry).path()));
+  }
+
+  private CopyFinder finder() {
     if (finder == null) {
       finder = finderFactory.get();
     }
-    return finder.find(version, () -> readsOf(version));
+    return finder;
   }
 
   List<SecretUseSummary> readsOf(VersionAt version) {

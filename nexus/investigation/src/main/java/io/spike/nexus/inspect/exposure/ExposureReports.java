@@ -48,7 +48,7 @@ public final class ExposureReports {
     AuditTrail.Query<SecretUsesAnswer> query = (indexReader, view) -> page(call.principal(),
         trail.visibleTenant(call, null), request, indexReader, view);
     // The other reports have flushed all journals by now.
-    return request.path().isEmpty() || isKeyPath(request.path()) || request.withoutOpenCounts()
+    return request.path().isEmpty() || isKeyPath(request.path()) || request.hint()
         ? trail.run(call, query)
         : trail.runWithOpenCounts(call, request.after().equals(REPEAT) ? "" : request.after(), query);
   }

@@ -15,6 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the current values that are known to an identity that has lost read access. For one page; not thread-safe. */
 final class RotationDebtReport {
@@ -25,6 +29,8 @@ final class RotationDebtReport {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
   /** Each page has fixed costs. */
   private static final int MIN_SECRETS = 500;
+  /** Each page looks for their sources again, which for more secrets takes longer than a scan of all. */
+  private static final int MAX_TRACED = 500;
 
   private final ExposurePage page;
   private final KnownCallers callers;
@@ -42,7 +48,10 @@ final class RotationDebtReport {
     String pathPrefix = viewer.scope().map(Scope::pathPrefix).orElse("");
     List<SecretUse> uses = new ArrayList<>();
     String last = page.request.after();
-    List<String> paths = view.firstPaths(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0", MAX_SECRETS);
+    String from = last.isEmpty() ? pathPrefix : last + "\0";
+    List<String> paths = findPathsConcerned(view)
+        .map(all -> all.tailSet(from).stream().filter(path -> path.startsWith(pathPrefix)).limit(MAX_SECRETS).toList())
+        .orElseGet(() -> view.firstPaths(pathPrefix, from, MAX_SECRETS));
     long started = System.nanoTime();
     int scanned = 0;
     for (int i = 0; i < paths.size(); i++) {
@@ -86,6 +95,22 @@ final class RotationDebtReport {
       }
     }
     return toResponse(uses, paths.size() < MAX_SECRETS ? "" : paths.getLast());
+  }
+
+  /** For a hint about a few secrets: those, and their possible sources. Empty if all secrets are to be scanned. */
+  private Optional<SortedSet<String>> findPathsConcerned(ReadView view) {
+    if (!page.request.hint() || page.request.within().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> requested = page.request.within().stream().flatMap(each -> {
+      String folder = each.endsWith("/") ? each : each + "/";
+      return Stream.concat(view.firstPath(each, each).filter(each::equals).stream(),
+          view.firstPaths(folder, folder, MAX_TRACED + 1).stream());
+    }).toList();
+    return requested.size() > MAX_TRACED
+        ? Optional.empty()
+        : Optional.of(Stream.concat(requested.stream(), requested.stream().flatMap(page.copies::possibleSourcesOf))
+            .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   /** Reports a gap if the identity's access to the copy depends on unconfirmed groups. */
