@@ -32,7 +32,7 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
   /** The JIT must see all workloads early, or it compiles the same methods again for each. */
   private static final Duration WARM_UP_CYCLE = Duration.ofSeconds(20);
   /** Opens the connections before a measurement. */
-  private static final Duration RAMP_UP = Duration.ofSeconds(3);
+  private static final Duration RAMP_UP = Duration.ofSeconds(1);
   private static final Duration IDLE_CHECK = Duration.ofMillis(500);
   private static final int MAX_IDLE_CHECKS = 20;
   private static final double IDLE_CPU_SHARE = 0.2;
@@ -52,13 +52,20 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
     return startAndMeasure(0, warmUp, measurements);
   }
 
-  /** Measures the running clusters in alternating rounds. */
+  /**
+   * Measures the running clusters in alternating rounds. All rounds of one workload come first, because another would
+   * pay for its deferred work, such as the compaction of its audit records.
+   */
   List<Series> measure(int rounds, Duration measured) throws BenchException, InterruptedException {
-    List<SystemUnderTest> subjects = new ArrayList<>(clusters.stream().map(this::subject).toList());
-    clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
-        .forEach(cluster -> subjects.add(besideConnectingClients(cluster)));
-    List<Series> all = new ArrayList<>(
-        AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, progress));
+    List<List<SystemUnderTest>> stages = new ArrayList<>();
+    selected.stream().filter(workload -> workload != KvWorkload.BURST).forEach(workload -> stages.add(
+        clusters.stream().filter(cluster -> cluster.supports(workload)).map(each -> subject(each, workload)).toList()));
+    stages.add(clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
+        .map(this::besideConnectingClients).toList());
+    List<Series> all = new ArrayList<>();
+    for (List<SystemUnderTest> subjects : stages) {
+      all.addAll(AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, progress));
+    }
     all.addAll(measureBursts(rounds));
     return all;
   }
@@ -145,10 +152,8 @@ record KvComparison(List<KvCluster> clusters, List<KvWorkload> selected, int key
     }
   }
 
-  private SystemUnderTest subject(KvCluster cluster) {
-    return new SystemUnderTest(cluster.name(),
-        selected.stream().filter(workload -> workload != KvWorkload.BURST && cluster.supports(workload))
-            .map(workload -> load(cluster, workload)).toList(),
+  private SystemUnderTest subject(KvCluster cluster, KvWorkload workload) {
+    return new SystemUnderTest(cluster.name() + ", " + workload.flagValue(), List.of(load(cluster, workload)),
         cluster::processes, directory, () -> {
           prepare(cluster);
           return () -> {};

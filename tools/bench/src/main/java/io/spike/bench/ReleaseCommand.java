@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bench.sh release}: the throughput of puts and gets, compared with another version of SPIKE. */
@@ -86,8 +88,10 @@ final class ReleaseCommand extends ReportingCommand {
           Bench.workDirectory(), this::printProgress);
       List<Series> all = comparison.whenWarm(Duration.ofSeconds(warmUp),
           () -> comparison.measure(rounds, Duration.ofSeconds(seconds)));
-      return new Report("Vault KV v2 requests", "(temporary)", VALUE_BYTES, all.subList(0, WORKLOADS.size()),
-          all.subList(WORKLOADS.size(), all.size()));
+      Map<Boolean, List<Series>> byVersion = all.stream().collect(Collectors
+          .partitioningBy(series -> series.key().startsWith(BASELINE_NAME.toLowerCase(Locale.ROOT))));
+      return new Report("Vault KV v2 requests", "(temporary)", VALUE_BYTES, byVersion.getOrDefault(false, List.of()),
+          byVersion.getOrDefault(true, List.of()));
     }
   }
 }

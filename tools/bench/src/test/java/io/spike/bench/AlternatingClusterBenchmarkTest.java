@@ -28,7 +28,7 @@ class AlternatingClusterBenchmarkTest {
   void eachClusterRunsItsSupportedWorkloadsAtPerWorkloadConcurrency() throws Exception {
     assertThat(run(2, new FakeCluster("A", true), new FakeCluster("B", false)))
         .allSatisfy(series -> assertThat(series.rounds()).hasSize(2))
-        .extracting(Series::key, Series::inFlight).containsExactly(tuple("a-put", 3), tuple("a-get", 3),
+        .extracting(Series::key, Series::inFlight).containsExactlyInAnyOrder(tuple("a-put", 3), tuple("a-get", 3),
             tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-poll", 3), tuple("a-local-get", 1),
             tuple("a-encrypt", 3),
             tuple("a-login", 3), tuple("a-connect", 8), tuple("a-connect-p256", 8), tuple("a-mtls-connect", 8),
