@@ -53,6 +53,15 @@ class ExposureWarningsIT {
   }
 
   @Test
+  void deletingFolderWarnsOfPasswordThatWasReadAsSetting(RealNexus nexus) {
+    nexus.run("secret put tenants/warned/login user=marigold", "secret put tenants/warned/weak/a password=marigold",
+        "secret put tenants/warned/weak/b --generate k");
+    nexus.expose("weak", "tenants/warned/login");
+
+    assertThat(nexus.run("secret delete -r tenants/warned/weak --yes").err()).containsOnlyOnce(EXPOSED);
+  }
+
+  @Test
   void restoringExposedValuesWarns(RealNexus nexus) {
     String path = "tenants/warned/restored";
     nexus.run("secret put " + path + " --generate k");

@@ -71,6 +71,19 @@ class RotationDebtScopeIT {
   }
 
   @Test
+  void hintAboutForeignSecretConfirmsNoGuess(TestCluster cluster) throws Exception {
+    ExposureTenant victim = ExposureTenant.create(cluster, "debt-victim");
+    victim.put("db", "{'password':'" + IncidentTenant.newValue() + "'}");
+    ExposureTenant guesser = ExposureTenant.create(cluster, "debt-guesser");
+    guesser.leak("guess", "{'password':'" + IncidentTenant.newValue() + "'}");
+    guesser.destroy("guess");
+
+    assertThat(guesser.pilot().uses("{'hint':true,'within':['" + victim.path("db") + "']}").gaps())
+        .as("the pilot's secret is scanned although its value does not match").extracting(AuditGap::reason)
+        .contains(AuditGap.VALUES_REMOVED);
+  }
+
+  @Test
   void gapOfValueRemovedElsewhereStaysUntilItIsSettled(TestCluster cluster) throws Exception {
     IncidentTenant t = new IncidentTenant(cluster, "debt-removed");
     String id = t.leak("shared/key", IncidentTenant.newValue());

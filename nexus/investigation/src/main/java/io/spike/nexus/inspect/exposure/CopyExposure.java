@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -113,9 +114,9 @@ final class CopyExposure {
         .forEach(use -> add(use, current, CopyLocator.rotatedKeys(credentials), false))));
   }
 
-  /** See {@link CopyLocator#possibleSourcesOf}. */
-  Stream<String> possibleSourcesOf(String path) {
-    return locator.possibleSourcesOf(path);
+  /** See {@link CopyLocator#findPossibleSources}. */
+  Optional<Stream<String>> findPossibleSources(List<String> paths) {
+    return locator.findPossibleSources(paths);
   }
 
   private Stream<VersionAt> usedVersions(String path) {

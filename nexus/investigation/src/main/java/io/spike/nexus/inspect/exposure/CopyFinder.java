@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +33,7 @@ final class CopyFinder {
   private static final int MAX_COPIES_OF_ONE_SECRET = 5_000;
   /** Matches on settings are only counted, which is not worth decrypting much of the store. */
   private static final int MAX_SETTING_MATCHES = 500;
+  private static final int MAX_POSSIBLE_SOURCES = 5_000;
 
   private final EventStore store;
   private final ValueIndex index;
@@ -86,13 +87,25 @@ final class CopyFinder {
     return comparer.sideOf(version).map(side -> new Search(version, side, origin, readers).run()).orElse(List.of());
   }
 
-  /** The entries of at least all kept versions that share a credential with this one. Compares nothing. */
-  LongStream candidatesFor(VersionAt version) {
-    return Stream.concat(index.withoutText().stream(),
-        comparer.sideOf(version).stream().flatMap(side -> index.probesOf(side, rules.mayRead(version)).stream())
-            .flatMapToInt(probe -> Arrays.stream(index.find(probe, Filter.CREDENTIALS))).distinct()
-            .mapToObj(index::candidate))
-        .mapToLong(Candidate::sequence);
+  /**
+   * At least the paths of the kept versions that reveal a credential of these. Empty if they are too many, or unless the
+   * caller may read every version: nothing is compared, so the result would confirm guesses.
+   */
+  Optional<Set<String>> findPossibleSources(List<VersionAt> versions) {
+    if (!versions.stream().allMatch(rules::mayRead) || !index.origins().stream().allMatch(rules::isReadable)) {
+      return Optional.empty();
+    }
+    List<Candidate> candidates = Stream.concat(index.withoutText().stream(),
+        versions.stream().flatMap(version -> comparer.sideOf(version).stream())
+            .flatMap(side -> index.probesOf(side, true).stream()).distinct()
+            .flatMapToInt(
+                probe -> Arrays.stream(index.find(probe, probe.isWholeCredential() ? Filter.ALL : Filter.CREDENTIALS)))
+            .distinct().mapToObj(index::candidate))
+        .limit(MAX_POSSIBLE_SOURCES + 1).toList();
+    return candidates.size() > MAX_POSSIBLE_SOURCES
+        ? Optional.empty()
+        : Optional.of(candidates.stream().map(each -> secrets.writtenAt(each.sequence()).path())
+            .collect(Collectors.toSet()));
   }
 
   private Optional<VersionAt> eligibleVersion(Candidate candidate) {

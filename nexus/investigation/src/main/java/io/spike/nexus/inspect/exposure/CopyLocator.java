@@ -93,15 +93,16 @@ final class CopyLocator {
     return finder().find(version, () -> readsOf(version));
   }
 
-  /** At least the secrets whose kept versions can reveal a value that this secret serves. */
-  Stream<String> possibleSourcesOf(String path) {
-    Stream<String> derived = secrets.credentials(path).stream()
-        .flatMap(credentials -> credentials.stored().derivedKeys().stream()).map(stored -> stored.key().fullPath(path));
-    return Stream.concat(derived, secrets.find(path).stream()
-        .flatMap(secret -> secret.versions().stream()
-            .map(version -> new VersionAt(path, secret, version.number(), version.sequence())))
-        .filter(secrets::isServed).flatMapToLong(version -> finder().candidatesFor(version))
-        .mapToObj(entry -> secrets.writtenAt(entry).path()));
+  /** At least the secrets whose kept versions can reveal a value that one of these serves; empty if that is not known. */
+  Optional<Stream<String>> findPossibleSources(List<String> paths) {
+    Stream<String> derived = paths.stream().flatMap(path -> secrets.credentials(path).stream()
+        .flatMap(credentials -> credentials.stored().derivedKeys().stream())
+        .map(stored -> stored.key().fullPath(path)));
+    List<VersionAt> served = paths.stream()
+        .flatMap(path -> secrets.find(path).stream().flatMap(secret -> secret.versions().stream()
+            .map(version -> new VersionAt(path, secret, version.number(), version.sequence()))))
+        .filter(secrets::isServed).toList();
+    return finder().findPossibleSources(served).map(found -> Stream.concat(found.stream(), derived));
   }
 
   private CopyFinder finder() {

@@ -49,7 +49,7 @@ final class RotationDebtReport {
     List<SecretUse> uses = new ArrayList<>();
     String last = page.request.after();
     String from = last.isEmpty() ? pathPrefix : last + "\0";
-    List<String> paths = findPathsConcerned(view)
+    List<String> paths = findPathsConcerned(view, pathPrefix)
         .map(all -> all.tailSet(from).stream().filter(path -> path.startsWith(pathPrefix)).limit(MAX_SECRETS).toList())
         .orElseGet(() -> view.firstPaths(pathPrefix, from, MAX_SECRETS));
     long started = System.nanoTime();
@@ -98,8 +98,9 @@ final class RotationDebtReport {
   }
 
   /** For a hint about a few secrets: those, and their possible sources. Empty if all secrets are to be scanned. */
-  private Optional<SortedSet<String>> findPathsConcerned(ReadView view) {
-    if (!page.request.hint() || page.request.within().isEmpty()) {
+  private Optional<SortedSet<String>> findPathsConcerned(ReadView view, String scope) {
+    if (!page.request.hint() || page.request.within().isEmpty()
+        || !page.request.within().stream().allMatch(each -> (each + "/").startsWith(scope))) {
       return Optional.empty();
     }
     List<String> requested = page.request.within().stream().flatMap(each -> {
@@ -109,8 +110,8 @@ final class RotationDebtReport {
     }).toList();
     return requested.size() > MAX_TRACED
         ? Optional.empty()
-        : Optional.of(Stream.concat(requested.stream(), requested.stream().flatMap(page.copies::possibleSourcesOf))
-            .collect(Collectors.toCollection(TreeSet::new)));
+        : page.copies.findPossibleSources(requested)
+            .map(sources -> Stream.concat(requested.stream(), sources).collect(Collectors.toCollection(TreeSet::new)));
   }
 
   /** Reports a gap if the identity's access to the copy depends on unconfirmed groups. */

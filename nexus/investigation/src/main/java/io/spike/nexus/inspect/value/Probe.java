@@ -38,6 +38,11 @@ public final class Probe {
     return kind != Kind.WHOLE;
   }
 
+  /** Whether it is a whole credential, which any equal value reveals, even a setting. */
+  public boolean isWholeCredential() {
+    return kind == Kind.WHOLE && identity.sensitivity.isAtLeast(Sensitivity.NAMED);
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Probe that && identity.equals(that.identity);
