@@ -51,7 +51,8 @@ final class Encodings {
         out[size++] = (byte) (c == 'n' ? '\n' : c == 'r' ? '\r' : c == 't' ? '\t' : c);
       }
     }
-    return truncate(out, size);
+    // A backslash at the end escapes nothing, and unchanged text would be decoded again until the depth limit.
+    return truncateIf(size < text.length(), out, size);
   }
 
   /** YAML and SQL write a single quote twice. */

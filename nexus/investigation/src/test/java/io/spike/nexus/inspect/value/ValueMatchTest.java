@@ -318,6 +318,15 @@ class ValueMatchTest {
   }
 
   @Test
+  void valueThatEndsInBackslashIsComparedCompletely() {
+    for (String value : List.of("abc\\", "\\", "abc\\\\", "C:\\temp\\", "p%40ss\\")) {
+      ValueMatch match = new ValueMatch(side("password", "k3Jx9QmZ2pLw7RtB"), side("v", value), true, false);
+      assertThat(match.keys(false).isEmpty()).as(value).isTrue();
+      assertThat(match.isComplete()).as(value).isTrue();
+    }
+  }
+
+  @Test
   void hashMatchesSipHashReference() {
     byte[] message = new byte[15];
     IntStream.range(0, message.length).forEach(i -> message[i] = (byte) i);
