@@ -49,8 +49,13 @@ public record BatchedTasks(SpikeClient client, Console console, String activity,
     try (Progress progress = Progress.start(console, activity, unit, items.size())) {
       for (int from = 0, size = 1; from < items.size(); from += size, size = Math.min(GROWTH * size, maxBatch)) {
         List<T> batch = items.subList(from, Math.min(items.size(), from + size));
-        collect(client.runInBatches(batch.stream().map(item -> bind(task, item)).toList()), results);
-        console.out().flush();
+        List<CompletableFuture<R>> futures = client.runInBatches(batch.stream().map(item -> bind(task, item)).toList());
+        // The counter stays visible while the batch runs.
+        CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new)).exceptionally(_ -> null).join();
+        progress.hideDuring(() -> {
+          collect(futures, results);
+          console.out().flush();
+        });
         progress.advance(batch.size());
       }
     }

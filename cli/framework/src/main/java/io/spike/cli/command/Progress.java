@@ -1,5 +1,6 @@
 package io.spike.cli.command;
 
+import io.spike.cli.line.CommandException;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -71,6 +72,18 @@ public final class Progress implements AutoCloseable {
 
   public void advance(long amount) {
     completed.addAndGet(amount);
+  }
+
+  /** Prints a command's results. */
+  @FunctionalInterface
+  interface Output {
+    void print() throws CommandException;
+  }
+
+  /** Standard output may be the same terminal, and would continue the line. */
+  synchronized void hideDuring(Output output) throws CommandException {
+    err.clearStatus();
+    output.print();
   }
 
   /** Counts the bytes that are read; closing the stream closes this too. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.line.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,17 @@ class ProgressTest {
   @Test
   void progressLineIsErasedBeforeNoticesAndAtEnd() throws IOException {
     assertThat(run(true)).contains("\rspike: restoring: 1.0 of 4.0 MiB, 25%", " \rspike: a notice\n").endsWith(" \r");
+  }
+
+  @Test
+  void progressLineIsErasedBeforeResults() throws CommandException {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    Console console = new Console(InputStream.nullInputStream(), new PrintStream(screen, true, UTF_8),
+        new PrintStream(screen, true, UTF_8), Map.of(), Path.of("/"), true, new ContextConnector());
+    try (Progress progress = Progress.start(console, "copying", "secrets", 2)) {
+      progress.hideDuring(() -> console.out().println("copied a"));
+    }
+    assertThat(screen.toString(UTF_8)).contains(" \rcopied a\n");
   }
 
   @Test
