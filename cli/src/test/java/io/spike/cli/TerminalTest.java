@@ -23,6 +23,7 @@ class TerminalTest {
 
   private static final SpiffeId RESTORER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/restore");
   private static final SpiffeId SUPERUSER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
+  private static final String CTRL_C = "\u0003";
   private static final String CTRL_D = "\u0004";
 
   /**
@@ -34,6 +35,7 @@ class TerminalTest {
       prompts, texts, command = sys.argv[1].encode().split(b"|"), sys.argv[2].encode().split(b"|"), sys.argv[3:]
       pid, terminal = pty.fork()
       if pid == 0:
+          signal.signal(signal.SIGINT, signal.SIG_DFL)  # a background job ignores it
           os.execvp(command[0], command)
       shown, typed = b"", 0
       while True:
@@ -114,6 +116,26 @@ class TerminalTest {
       assertThat(runOnTerminal(SUPERUSER, "(y/N)|New value of token", "y\n|Hn3cB7sDe6Gj5UaF\n" + CTRL_D, ExitCode.OK,
           "incident", "replace", "1", "token")).doesNotContain("Hn3c", "Zq8v");
       assertThat(real.run("secret get tenants/shop/api token --raw").out()).isEqualTo("Hn3cB7sDe6Gj5UaF");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void interruptedMoveCanBeUndone() throws Exception {
+    try (RealNexus real = new RealNexus(directory)) {
+      address = real.address();
+      for (int i = 100; i < 300; i++) {
+        real.run("secret put old/" + i + " k=" + i);
+      }
+      String before = real.run("secret list").out();
+
+      String shown = runOnTerminal(SUPERUSER, "moved old/101", CTRL_C, 130, "secret", "move", "-r", "old/", "new/",
+          "--yes");
+
+      assertThat(shown).contains("interrupted; some of the changes may have been made");
+      assertThat(real.run("secret list").out()).contains("new/100", "old/299");
+      real.run(shown.replaceFirst("(?s).*run: spike (secret rollback [^\\r\\n]*).*", "$1") + " --yes");
+      assertThat(real.run("secret list").out()).isEqualTo(before);
     }
   }
 

@@ -74,7 +74,7 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
     boolean isDryRun = parsed.has(FolderOperations.DRY_RUN);
     UndoAdvice undo = new UndoAdvice(client, parsed, console);
     List<CopyStep> done = new ArrayList<>();
-    try {
+    try (var _ = undo.printIfInterrupted(changedPaths(steps, isDryRun))) {
       new BatchedTasks(client, console, "copying").map(steps, (batching, step) -> {
         if (!isDryRun && step.write() != null)
           new CopyRun(batching, step).copy(console);
@@ -88,9 +88,13 @@ record KeyCopy(ParsedArguments parsed, ReviewedVersions reviewed, Console consol
     } catch (CommandException e) {
       throw steps.size() > 1 ? FolderOperations.stoppedError(e, done.size(), steps.size()) : e;
     } finally {
-      undo.print(done.stream().filter(step -> !isDryRun && step.write() != null).map(step -> step.destination().path())
-          .toList());
+      undo.print(changedPaths(done, isDryRun));
     }
+  }
+
+  private static List<String> changedPaths(List<CopyStep> steps, boolean isDryRun) {
+    return steps.stream().filter(step -> !isDryRun && step.write() != null).map(step -> step.destination().path())
+        .toList();
   }
 
   private String describe(CopyStep step, boolean isDryRun) {

@@ -164,7 +164,7 @@ public final class SecretCopy extends ClusterVerb {
     BatchedTasks tasks = isMove
         ? new BatchedTasks(client, console, "moving", "secrets", 1)
         : new BatchedTasks(client, console, "copying");
-    try {
+    try (var _ = undo.printIfInterrupted(dryRun ? List.of() : changedPaths(steps))) {
       tasks.map(steps, (batching, step) -> dryRun ? step : carryOut(new CopyRun(batching, step), deletion, console),
           step -> {
             done.add(step);

@@ -146,7 +146,8 @@ public final class TreeApply extends ClusterVerb {
       console.out().println(change.describe(false));
     };
     BatchedTasks tasks = new BatchedTasks(client, console, "applying");
-    try {
+    try (var _ = undo.printIfInterrupted(
+        plan.stream().filter(PlannedSecretChange::isDrift).map(PlannedSecretChange::path).toList())) {
       // Prune only after all writes have succeeded, so that a renamed secret is never missing under both names.
       tasks.map(plan.stream().filter(change -> change.desired() != null).toList(),
           (batching, change) -> change.apply(batching, console),

@@ -22,6 +22,7 @@ public final class UndoAdvice {
   private final ParsedArguments parsed;
   private final Console console;
   private final @Nullable Position before;
+  private @Nullable String actorFlag;
 
   /** Create it after the command's reads, and before its first write. */
   public UndoAdvice(SpikeClient client, ParsedArguments parsed, Console console) {
@@ -45,25 +46,63 @@ public final class UndoAdvice {
   public void print(Collection<String> paths) {
     Position after = client.position();
     if (before != null && after != null && !before.equals(after) && !paths.isEmpty())
-      print(parsed, console, rollback(paths, before, after) + actorFlag());
+      print(parsed, console, rollback(paths, before) + " --until " + after + actorFlag());
+  }
+
+  /** Ends {@link #printIfInterrupted}. */
+  @FunctionalInterface
+  public interface Guard extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /**
+   * Someone who notices a mistake interrupts the command, and the advice of a second run would not cover the first.
+   *
+   * @param paths the secrets that are about to change
+   */
+  public Guard printIfInterrupted(Collection<String> paths) {
+    if (before == null || paths.size() < 2)
+      return () -> {};
+    // Without --until, because a batch that was sent may still be applied.
+    String advice = format(parsed, rollback(paths, before) + actorFlag());
+    // Does not flush standard output, whose reader may be blocked.
+    Thread hook = Thread.ofPlatform().unstarted(() -> {
+      console.err()
+          .println("spike: interrupted; some of the changes may have been made. Run the command again to continue.");
+      console.err().println("spike: " + advice);
+    });
+    Runtime.getRuntime().addShutdownHook(hook);
+    return () -> {
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException _) {
+        // The process is already ending.
+      }
+    };
   }
 
   /** Call it right after the write of one version. */
   public static void printForLastWrite(SpikeClient client, String path, ParsedArguments parsed, Console console) {
     Position written = client.position();
     if (written != null)
-      print(parsed, console, rollback(List.of(path), new Position(written.epoch(), written.sequence() - 1), written));
+      print(parsed, console,
+          rollback(List.of(path), new Position(written.epoch(), written.sequence() - 1)) + " --until " + written);
   }
 
   /** The command must reach the same cluster. */
   public static void print(ParsedArguments parsed, Console console, String command) {
-    console.notice("to undo the changes to secrets, run: spike secret " + command
-        + Stream.of(GlobalOptions.CONTEXT, GlobalOptions.ADDR)
-            .flatMap(flag -> parsed.values(flag).stream().map(value -> " " + flag + " " + ShellWord.of(value)))
-            .collect(Collectors.joining()));
+    console.notice(format(parsed, command));
   }
 
-  private static String rollback(Collection<String> paths, Position from, Position until) {
+  private static String format(ParsedArguments parsed, String command) {
+    return "to undo the changes to secrets, run: spike secret " + command
+        + Stream.of(GlobalOptions.CONTEXT, GlobalOptions.ADDR)
+            .flatMap(flag -> parsed.values(flag).stream().map(value -> " " + flag + " " + ShellWord.of(value)))
+            .collect(Collectors.joining());
+  }
+
+  private static String rollback(Collection<String> paths, Position from) {
     Collection<String> folders = paths.stream().map(UndoAdvice::folderOf)
         .collect(Collectors.toMap(folder -> folder.replaceFirst("(?s)^((tenants/)?[^/]*).*", "$1"), folder -> folder,
             UndoAdvice::commonFolder, TreeMap::new))
@@ -71,7 +110,7 @@ public final class UndoAdvice {
     boolean needsAll = folders.size() > MAX_FOLDERS
         || folders.stream().anyMatch(folder -> folder.isEmpty() || folder.startsWith("-"));
     return "rollback -r " + (needsAll ? "--all" : folders.stream().map(ShellWord::of).collect(Collectors.joining(" ")))
-        + " --as-of " + from + " --until " + until;
+        + " --as-of " + from;
   }
 
   /** The prefix of the deepest folder that has all the paths; empty for the root. */
@@ -90,7 +129,9 @@ public final class UndoAdvice {
   /** Others may have written to the same folders while the command ran. */
   private String actorFlag() {
     try {
-      return " --actor " + ShellWord.of(client.whoAmI().spiffeId());
+      if (actorFlag == null)
+        actorFlag = " --actor " + ShellWord.of(client.whoAmI().spiffeId());
+      return actorFlag;
     } catch (SpikeException _) {
       // The preview still shows who made each change.
       return "";
