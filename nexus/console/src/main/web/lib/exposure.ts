@@ -21,8 +21,7 @@ function knowsWithoutAccess(use: Use): boolean {
  */
 export function loadSecretUses(path: string, asCurrent?: number): Loader<Page<CheckedUse>> {
   return async (signal) => {
-    const load = (request: Schema["SecretUsesRequest"]) =>
-      loadUses({ ...request, hint: true })(signal, () => {});
+    const load = (request: Schema["SecretUsesRequest"]) => loadUses({ ...request, hint: true })(signal, () => {});
     const page = await load({ path, copies: true, asCurrent });
     const sources = new Set(page.items.filter(knowsWithoutAccess).flatMap((use) => use.source?.path ?? []));
     const readers = new Map<string | undefined, Set<string>>();
