@@ -5,8 +5,9 @@
 # shellcheck disable=SC2016 # the machines expand these
 set -euo pipefail
 if [ -z "${SPIKE_TEST_OLD_PACKAGES-}" ]; then
-  SPIKE_TEST_OLD_PACKAGES=$(cd "$(dirname "$0")/../.." && . scripts/release/releases.sh && build_release "$(previous_release)")/target/package
-  compgen -G "$SPIKE_TEST_OLD_PACKAGES/spike_*.deb" > /dev/null || SPIKE_PACKAGE_CACHES=no "$SPIKE_TEST_OLD_PACKAGES/../../spike" package
+  old_release=$(cd "$(dirname "$0")/../.." && . scripts/release/releases.sh && build_release "$(previous_release)")
+  SPIKE_TEST_OLD_PACKAGES=$old_release/target/package
+  compgen -G "$SPIKE_TEST_OLD_PACKAGES/spike_*.deb" > /dev/null || SPIKE_PACKAGE_CACHES=no "$old_release/spike" package
   export SPIKE_TEST_OLD_PACKAGES
 fi
 # shellcheck source=scripts/test/systemd-machines.sh
@@ -231,7 +232,7 @@ install_files 'Restarted spike-keeper'
 eventually kim 'spike status --check'
 completed
 
-section 'The package is upgraded from the previous release'
+section 'The package is upgraded from the previous release, by the changelog'
 destroy d
 rm -r backups/*
 install_package "$SPIKE_TEST_OLD_PACKAGES"
@@ -241,13 +242,19 @@ kim 'spike init --host b.example.org --backup /mnt/backups --sealer key-file' > 
 install_files Installed
 kim 'spike init finish && spike secret put shop/db password=first-password' > /dev/null
 store_certificate 300 10
-expect 0 "run 'spike init'" kim 'sudo dpkg -i /packages/spike_*.deb'
-kim 'sudo systemctl restart spike-nexus'
-eventually has_problem secrets-expiring
-store_certificate 0 90
-expect 0 'spike init install' kim 'spike init'
-install_files Installed
-expect 0 'Problems  none' kim 'spike init finish'
+read_manual ../CHANGELOG.md 'Upgrade the Debian package'
+kim 'cp /packages/spike_*.deb .'
+for command in "${commands[@]}"; do
+  case $command in
+    *dpkg*) expect 0 "run 'spike init'" kim "$command" ;;
+    *'is unsealed'*) eventually has_problem secrets-expiring && store_certificate 0 90 ;;
+    *holds-shard*) eventually kim 'spike status | grep holds-shard' ;;
+    *finalize*) expect 0 'The cluster is at feature level' kim_confirms "$command" ;;
+    *SIZE*) expect 0 '' kim_confirms "${command/SIZE/1GiB}" ;;
+    'spike init finish') expect 0 'Problems  none' kim "$command" ;;
+    *) expect 0 '' kim "${command/a.example.org/b.example.org}" ;;
+  esac
+done
 expect 0 spiffe://spike.ist/ kim 'spike whoami'
 expect 0 '' on b systemctl start spike-check
 completed
