@@ -4,6 +4,7 @@ import io.spike.api.LintAnswer.Finding;
 import io.spike.api.TenantDetails;
 import io.spike.cli.command.BatchedTasks;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
@@ -28,9 +29,14 @@ final class StoreChecks {
     List<Finding> findings = findings(client, console, tenants);
     List<String> foreignAccess = new ArrayList<>();
     // Outside the batches, which would wait for a tenant that is at its request limit.
-    List<Map.Entry<TenantDetails, List<String>>> samples = tenants.stream()
-        .map(tenant -> Map.entry(tenant, new ForeignAccessProbe(client, trustDomain, tenants).pathsToProbe(tenant)))
-        .toList();
+    List<Map.Entry<TenantDetails, List<String>>> samples = new ArrayList<>();
+    try (Progress progress = Progress.start(console, "listing", "tenants", tenants.size())) {
+      ForeignAccessProbe probe = new ForeignAccessProbe(client, trustDomain, tenants);
+      for (TenantDetails tenant : tenants) {
+        samples.add(Map.entry(tenant, probe.pathsToProbe(tenant)));
+        progress.advance(1);
+      }
+    }
     BatchedTasks.ofTenants(client, console, "probing").map(samples,
         (batching, sample) -> new ForeignAccessProbe(batching, trustDomain, tenants).findViolations(sample.getKey(),
             sample.getValue()),
