@@ -127,7 +127,7 @@ public final class CommandTree {
                     + ", a replicated secret store that authenticates clients by SPIFFE ID.",
                 "Nexus nodes store the secrets, and unseal automatically with root key shards that Keepers hold.",
                 "Every change is an entry in a log, identified by a position such as 1.42 (epoch 1, entry 42).",
-                "Administrators are called pilots. Their role is part of their SPIFFE ID: /spike/pilot/role/superuser.")
+                "Administrators are called pilots. Their built-in role is part of their SPIFFE ID: /spike/pilot/role/superuser.")
             .with(Flag.toggle("print the version", VERSION)));
   }
 
@@ -159,7 +159,7 @@ public final class CommandTree {
           + "\n  spike auth issuer create kubernetes --preset kubernetes --audience spike --keys jwks.json"
           + "\n  spike auth issuer list";
       case "issuer" -> "Manage trusted issuers, whose JWTs can be exchanged for tokens.";
-      case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
+      case "role" -> "Manage the login roles that map an issuer's JWTs to SPIFFE IDs.";
       case "secret-id" -> "Manage the secret IDs with which machines log in by AppRole.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";

@@ -21,7 +21,7 @@ final class RoleDelete extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return IssuerWriter.addTo(IssuerFlags.addTenantTo(Command.named("delete", "<issuer> <role>",
-        "Delete a role and revoke its tokens. Prompts for confirmation.")));
+        "Delete a login role and revoke its tokens. Prompts for confirmation.")));
   }
 
   @Override

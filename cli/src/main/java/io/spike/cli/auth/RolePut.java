@@ -21,7 +21,7 @@ final class RolePut extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return IssuerWriter.addTo(RoleFlags.addTo(
-        Command.named("put", "<issuer> <role>", "Create or replace a role, which maps an issuer's JWTs to a SPIFFE ID.",
+        Command.named("put", "<issuer> <role>", "Create or replace a login role, which maps JWTs to a SPIFFE ID.",
             """
                 --spiffe-id is required. Settings that you omit are removed: the command names them, and prompts first.
                 To keep them, use 'spike auth role update'. Changing a role's SPIFFE ID or bound claims revokes its tokens.

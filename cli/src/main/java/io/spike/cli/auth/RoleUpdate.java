@@ -21,7 +21,7 @@ final class RoleUpdate extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return IssuerWriter.addTo(RoleFlags.addTo(
-        Command.named("update", "<issuer> <role>", "Change some settings of a role, and keep the others.",
+        Command.named("update", "<issuer> <role>", "Change some settings of a login role, and keep the others.",
             """
                 --bound-claim replaces the values of the claim that it names. To remove a setting, use 'spike auth role put'.
                 Changing the SPIFFE ID or a bound claim revokes the role's tokens. A shorter lifetime limits their renewals.

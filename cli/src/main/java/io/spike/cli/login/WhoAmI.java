@@ -24,8 +24,9 @@ public final class WhoAmI extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("whoami", "", "Show your SPIFFE ID, roles and credential, as Nexus sees them."
-        + "\n\nExample:" + "\n  spike whoami -f json"));
+    return Format
+        .addTo(Command.named("whoami", "", "Show your SPIFFE ID, built-in roles and credential, as Nexus sees them."
+            + "\n\nExample:" + "\n  spike whoami -f json"));
   }
 
   @Override

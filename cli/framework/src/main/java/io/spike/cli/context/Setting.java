@@ -24,7 +24,7 @@ public enum Setting {
 
   TENANT("tenant", "--tenant", "NAME", "the tenant that owns the issuer; omit it for a cluster-wide issuer"),
 
-  ROLE("role", "--role", "NAME", "the issuer's role to request; omit it for the role named default"),
+  ROLE("role", "--role", "NAME", "the login role to request; omit it for the one named default"),
 
   SOCKET("socket", "--socket", "URI",
       "get an SVID from this Workload API socket, such as unix:///run/spire/agent.sock"),
