@@ -572,7 +572,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              runbook_url: "docs/operations/outage.md#after-a-restore"
+              runbook_url: "docs/operations/outage.md#failed-rotation"
               summary: "Rotation rules have been waiting since a restore"
               description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
       - {eval_time: 18m, alertname: SpikeRotationWaiting}

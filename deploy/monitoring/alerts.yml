@@ -371,7 +371,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: "docs/operations/outage.md#after-a-restore"
+          runbook_url: "docs/operations/outage.md#failed-rotation"
           summary: "Rotation rules have been waiting since a restore"
           description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
       - alert: SpikeRotatorDown

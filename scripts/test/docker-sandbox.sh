@@ -37,7 +37,7 @@ if [ -z "${SPIKE_TEST_SANDBOX-}" ]; then
   if [ ! -d "$SPIKE_TEST_DEBIAN_ROOT" ]; then
     # A later run must not find the files of an interrupted one.
     "$root/scripts/release/debian-root.sh" "$(dpkg --print-architecture)" "$work/bootstrapped" \
-      --include=systemd,systemd-sysv,dbus,mount,curl,openssl,sudo,gnupg,jq,postgresql,python3-minimal,tpm2-tools,swtpm,libtss2-tcti-swtpm0t64,libtss2-rc0t64,libtss2-esys-3.0.2-0t64,libtss2-tctildr0t64
+      --include=systemd,systemd-sysv,dbus,mount,curl,openssl,sudo,gnupg,jq,nginx,postgresql,python3-minimal,tpm2-tools,swtpm,libtss2-tcti-swtpm0t64,libtss2-rc0t64,libtss2-esys-3.0.2-0t64,libtss2-tctildr0t64
     mv "$work/bootstrapped" "$SPIKE_TEST_DEBIAN_ROOT"
   fi
   SPIKE_TEST_SANDBOX=$work unshare --net --mount "$0" "$(realpath -e "${1:-$work/packages}")"

@@ -48,6 +48,7 @@ store_certificate() {
     -not_before $(date -ud "-$1 days" +%Y%m%d%H%M%SZ) -not_after $(date -ud "+$2 days" +%Y%m%d%H%M%SZ) -keyout site.key -out site.crt 2> /dev/null
     spike secret put shop/tls crt=@site.crt key=@site.key"
 }
+serves_certificate() { kim "openssl s_client -connect $host.example.org:443 < /dev/null 2> /dev/null | openssl x509 | cmp - site.crt"; }
 has_problem() { [[ $(kim 'spike status --check' || true) == *" $1: "* ]]; }
 run_timer_now() { on "$host" systemctl start spike-check 2> /dev/null || true; }
 messages() { on laptop cat messages; }
@@ -138,6 +139,27 @@ run_timer_now
 messages | jq -r .text
 [ "$(messages | jq -r '.text | split("\n")[1]' | xargs)" = 'Problems 1 Problems 1 Problems none' ] || fail 'the webhook did not get one message for each change'
 completed
+
+section 'nginx gets its certificate, and starts again after a rejected one'
+read_manual getting-started/applications.md 'Create a login role'
+for command in "${commands[@]}"; do expect 0 '' kim "$command"; done
+kim 'sudo install -D -m 600 secret-id /etc/shop/secret-id; sudo install -m 644 /etc/spike/ca.crt /etc/shop; rm secret-id'
+echo 'server { listen 443 ssl; ssl_certificate site.crt; ssl_certificate_key site.key; return 200; }' |
+  with_input=yes kim 'sudo tee /etc/nginx/conf.d/site.conf'
+sed s/spike.example.org/a.example.org/ "$root/examples/applications/nginx-certificate.service" |
+  with_input=yes kim 'sudo tee /etc/systemd/system/nginx-certificate.service' > /dev/null
+kim 'sudo systemctl enable --now nginx-certificate'
+eventually serves_certificate
+read_manual getting-started/applications.md 'nginx with a TLS key'
+kim 'openssl genpkey -algorithm ed25519 -out site.key'
+expect 1 '' kim "${commands[*]}"
+kim "${commands[1]}"
+eventually on a sh -c 'journalctl -u nginx-certificate | grep "the reload command exited"'
+serves_certificate
+expect 1 '' kim 'sudo systemctl restart nginx'
+store_certificate 0 90
+eventually serves_certificate
+kim 'sudo systemctl disable --now nginx-certificate nginx'
 
 section 'The servers crash'
 for service in spike-nexus spike-keeper spike-rotator; do

@@ -13,7 +13,7 @@ install_package() {
     dpkg -i /packages/spike_*.deb
     : > /etc/machine-id
     systemctl mask getty.target
-    systemctl disable postgresql
+    systemctl disable nginx postgresql
     useradd -m -s /bin/bash kim
     printf "Defaults env_keep += SYSTEMD_TPM2_DEVICE\nkim ALL=(ALL:ALL) NOPASSWD: ALL\n" > /etc/sudoers.d/kim
     # Six servers share this processor, and the optimizing compiler would only take its time.

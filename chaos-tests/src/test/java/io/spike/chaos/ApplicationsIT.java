@@ -105,6 +105,9 @@ class ApplicationsIT {
   @Test
   void nginxServesReplacedCertificateWithoutFailedRequest() throws Exception {
     Prerequisites.requireCommand("nginx", "nginx", "-v");
+    // scripts/test/first-year.sh runs that unit under systemd.
+    assertThat(Spike.root().resolve("examples/applications/nginx-certificate.service"))
+        .hasContent(rawBlock("Description=Certificate for nginx"));
     int port = ports.next();
     Files.writeString(directory.resolve("nginx.conf"), """
         pid nginx.pid;
@@ -152,7 +155,7 @@ class ApplicationsIT {
   @Order(Integer.MAX_VALUE)
   void serviceSurvivesRotationsFailoverAndRebootDuringOutage() throws Exception {
     Prerequisites.requireCommand("PostgreSQL", "pg_config");
-    assertThat(Spike.root().resolve("examples/applications/shop.service")).hasContent(rawBlock("[Service]"));
+    assertThat(Spike.root().resolve("examples/applications/shop.service")).hasContent(rawBlock("Description=Shop"));
     Files.writeString(directory.resolve("shop"), SHOP).toFile().setExecutable(true);
     Files.writeString(directory.resolve("shop.yaml.tpl"), block("|yaml}}"));
     Script.run(directory, Map.of(), 0, block("/dev/urandom") + "cp offline-key spike-offline-key");
@@ -160,7 +163,8 @@ class ApplicationsIT {
       try {
         postgres.awaitOutput("listening on");
         String port = postgres.output().replaceFirst("(?s).*127.0.0.1:(\\d+).*", "$1");
-        String service = block("[Service]").replaceFirst("(?s).*Environment=(.*?)\nExecStart=(.*?)\n#.*", "$1 exec $2");
+        String service = block("Description=Shop").replaceFirst("(?s).*Environment=(.*?)\nExecStart=(.*?)\n#.*",
+            "$1 exec $2");
         Map<String, String> systemd = Map.of("CREDENTIALS_DIRECTORY", directory.toString(), "STATE_DIRECTORY",
             directory.toString(), "PGPORT", port);
         String password = rotateUnderLoad(port, systemd, service);

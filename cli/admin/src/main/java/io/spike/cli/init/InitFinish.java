@@ -96,7 +96,7 @@ final class InitFinish extends InitVerb {
         console.notice(
             "with SPIRE, this command cannot see whether each host has its current files; install any that you have not");
       int exitCode = setup.printVerdict(status.get());
-      new KeptFiles(cluster).print(exitCode == ExitCode.OK, holders.hasProofs());
+      new KeptFiles(cluster).print(exitCode == ExitCode.OK, holders.hasProofs(), parsed.has(SHARD));
       boolean awaitsProof = holders.printNextSteps();
       List<String> warnings = findWarnings(directory, spec, new SavedShards(directory, console));
       warnings.forEach(console::notice);

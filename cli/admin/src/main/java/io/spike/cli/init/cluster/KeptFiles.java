@@ -19,8 +19,10 @@ public record KeptFiles(ClusterAccess cluster) {
   /**
    * @param isHealthy whether the status has no problem, so that the holders' files are known to be at the target
    * @param hasNewHolders whether plain shards may just have been replaced, also if they have left the directory
+   * @param hasUsedShards whether shards were brought to this machine, to restore or unseal
    */
-  public void print(boolean isHealthy, boolean hasNewHolders) throws IOException, CommandException {
+  public void print(boolean isHealthy, boolean hasNewHolders, boolean hasUsedShards)
+      throws IOException, CommandException {
     SetupDirectory directory = cluster.setup();
     ClusterSpec spec = cluster.spec();
     PrintStream out = cluster.console().out();
@@ -46,6 +48,8 @@ public record KeptFiles(ClusterAccess cluster) {
     if (!spec.usesSpire())
       out.print("  The rest of " + directory.root()
           + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
+    if (hasUsedShards)
+      out.println("Delete any copies of shards and CA keys that you brought to this machine, and keep the originals.");
   }
 
   private static boolean haveHoldersAllKeys(RootKeyStatus key) {
