@@ -100,7 +100,7 @@ final class OperatorUpgradeCheck extends ClusterVerb {
       out.println();
     }
     if (findings.stream().anyMatch(UpgradeFinding::holds))
-      out.println("These checks hold an upgrade until you repair what they found: " + findings.stream()
+      out.println("These checks hold an upgrade until you repair what they found outside tenants: " + findings.stream()
           .filter(UpgradeFinding::holds).map(UpgradeFinding::rule).distinct().collect(Collectors.joining(", ")));
   }
 }

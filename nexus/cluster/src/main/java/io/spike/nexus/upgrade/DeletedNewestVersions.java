@@ -70,7 +70,7 @@ record DeletedNewestVersions(EventStore store, LogState view, int tenant, String
     String word = ShellWord.of(path);
     findings.accept(new UpgradeFinding(RULE, name, path, "version " + secret.highest()
         + " is deleted, so once the upgrade is finalized, only Go SPIKE's clients get version " + secret.current()
-        + "."
+        + ", and the sync controller deletes any copies of the secret."
         + PolicyPatternChecks.step("To serve it to all", "spike secret rollback " + word + " -v " + secret.current())
         + PolicyPatternChecks.step("To keep the secret deleted", "spike secret delete " + word + " --all")));
   }
