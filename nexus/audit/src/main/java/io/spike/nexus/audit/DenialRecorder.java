@@ -199,7 +199,7 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
       return true;
     } catch (Exception e) {
       LOG.warn("{} denials for {} are not recorded yet: {}", aggregate.count(), aggregate.caller().spiffeId(),
-          e.getMessage());
+          e.toString());
       return false;
     }
   }
