@@ -124,7 +124,8 @@ class PagedResultsIT {
     pilot.terminal = true;
     Shell.Result shown = pilot.run("audit rotation-debt -f json");
 
-    assertThat(shown.err()).contains("scanning: 5000 of 5001 secrets");
+    // A page also ends when its time is up.
+    assertThat(shown.err()).containsPattern("scanning: [1-9][0-9]* of 5001 secrets");
     assertThat(shown.out()).isEqualTo(plain.out());
     assertThat(plain.err()).doesNotContain("scanning");
     assertComplete("debt without progress", admin.audit()
