@@ -161,8 +161,11 @@ class DamagedRaftFilesIT {
               assertThat(outcome.get()).as(description).contains(log.resolve(file).toString()).doesNotContain("\n");
             } else {
               Contents after = Contents.of(log, last);
-              assertThat(MetaFiles.haveSameMembers(MetaFiles.readConfiguration(log).orElseThrow(), members))
-                  .as(description).isTrue();
+              byte[] membersAfter = MetaFiles.readConfiguration(log).orElseThrow();
+              // Ratis takes a later configuration from the log.
+              boolean isSuperseded = !purged && MetaFiles.configurationIndex(membersAfter).orElseThrow() < MetaFiles
+                  .configurationIndex(members).orElseThrow();
+              assertThat(isSuperseded || MetaFiles.haveSameMembers(membersAfter, members)).as(description).isTrue();
               assertThat(after.entries()).as(description).isEqualTo(before.entries());
               // A term later than the original is safe.
               assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote()))

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
  * A copy of the term, vote and members that this node last saw in Ratis' {@link MetaFiles}, stored next to them. Those
@@ -95,9 +96,21 @@ public final class MetaFileCopy {
     if (before.get().membersIndex == now.membersIndex) {
       return before.get().membersChecksum != now.membersChecksum;
     }
+    // Ratis would ignore the log's configurations below an index that damage has raised.
+    if (found.isPresent() && now.membersIndex > before.get().membersIndex
+        && differsOnlyInIndex(found.get(), before.get())) {
+      return true;
+    }
     // Replaying the log revisits older configurations, but only those that the log still holds.
     long first = LogCheck.firstIndex(logDirectory);
     return now.membersIndex < first && before.get().membersIndex < first;
+  }
+
+  /** A new configuration has other members or a later term, unless it came with a snapshot, which gives it no term. */
+  private static boolean differsOnlyInIndex(byte[] configuration, MetaValues before) throws IOException {
+    LogEntryProto entry = LogEntryProto.parseFrom(configuration);
+    return entry.getTerm() > 0
+        && checksum(entry.toBuilder().setIndex(before.membersIndex).build().toByteArray()) == before.membersChecksum;
   }
 
   private Optional<MetaValues> readCurrent() throws IOException {
