@@ -151,7 +151,7 @@ sed s/spike.example.org/a.example.org/ "$root/examples/applications/nginx-certif
 kim 'sudo systemctl enable --now nginx-certificate'
 eventually serves_certificate
 read_manual getting-started/applications.md 'nginx with a TLS key'
-kim 'openssl genpkey -algorithm ed25519 -out site.key'
+kim 'openssl genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-256 -out site.key'
 expect 1 '' kim "${commands[*]}"
 kim "${commands[1]}"
 eventually on a sh -c 'journalctl -u nginx-certificate | grep "the reload command exited"'
