@@ -56,9 +56,9 @@ public final class TenantHeldKeyManager {
     byte[] clusterId = cluster().clusterId();
     try (TenantHeldKey heldKey = new TenantHeldKey(key.duplicate(), clusterId)) {
       UnsealedState unsealedState = sealManager.requireUnsealed();
-      return buildRewrapMutation(tenantNumber, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId),
-          shareSet.stored(),
-          (type, tenant, epoch, plainKey) -> heldKey.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
+      return log.withApplyPaused(() -> buildRewrapMutation(tenantNumber, name, shareSet.threshold(),
+          TenantHeldKey.keyCheck(key, clusterId), shareSet.stored(),
+          (type, tenant, epoch, plainKey) -> heldKey.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey)));
     }
   }
 
@@ -67,10 +67,11 @@ public final class TenantHeldKeyManager {
    * {@link #switchToTenantHeldKey}.
    */
   public Mutation switchToRootKey(int tenantNumber, String name) {
-    return buildRewrapMutation(tenantNumber, name, 0, new byte[0], List.of(),
-        sealManager.requireUnsealed().keys().root()::wrap);
+    return log.withApplyPaused(() -> buildRewrapMutation(tenantNumber, name, 0, new byte[0], List.of(),
+        sealManager.requireUnsealed().keys().root()::wrap));
   }
 
+  /** Call it with apply paused: the entry of a concurrent switch wipes the key that this unwraps with. */
   private Mutation buildRewrapMutation(int tenantNumber, String name, int threshold, byte[] keyCheck,
       List<byte[]> commitments,
       KeyWrapping wrapping) {

@@ -28,6 +28,7 @@ import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -197,6 +198,26 @@ class TenantHeldKeyTest {
       } catch (SealedException _) {
         Thread.onSpinWait();
       }
+    }
+  }
+
+  /** Applying the first request's entry wipes the key with which a second request is unwrapping. */
+  @Test
+  void switchCanBeBuiltWhileAnotherIsApplied() {
+    for (int round = 0; round < 100; round++) {
+      f.accept(f.encrypt(SYSTEM, hold(key)));
+      assertThat(provideKey(key)).isTrue();
+      TenantHeldKeyManager manager = TenantHeldKeyManager.of(f.store);
+      byte[] first = f.encrypt(SYSTEM, manager.switchToRootKey(held, "held"));
+      CompletableFuture<Void> second = CompletableFuture.runAsync(() -> {
+        while (tenant().hasTenantHeldKey()) {
+          manager.switchToRootKey(held, "held");
+        }
+      });
+
+      f.accept(first);
+
+      assertThat(second).succeedsWithin(Duration.ofMinutes(1));
     }
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * SPIKE_ALLOW_UNLOCKED_MEMORY=true} or {@code SPIKE_DEVELOPMENT=true}, which log one warning instead.
  *
  * <p>Thread-safe. After {@code close()}, everything except {@link #length()} and {@link #toString()} throws {@link
- * IllegalStateException}. Equality is identity; use {@link #matches} to compare bytes. The bytes are never printed.
+ * SecretWipedException}. Equality is identity; use {@link #matches} to compare bytes. The bytes are never printed.
  */
 public final class SecretBytes implements AutoCloseable {
 
@@ -115,7 +115,7 @@ public final class SecretBytes implements AutoCloseable {
   MemorySegment requireSegment() {
     var current = lease;
     if (current == null) {
-      throw new IllegalStateException("this secret of " + length + " bytes was closed");
+      throw new SecretWipedException("this secret of " + length + " bytes was closed");
     }
     return current.slice();
   }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,8 +202,11 @@ public final class TenantHeldKeyService {
         return;
       } catch (RefusedException e) {
         boolean lostRace = e.refusal() instanceof Refusal.NothingNew || e.refusal() instanceof Refusal.NotReady;
-        if (!lostRace || !Instant.now().isBefore(call.deadline())) {
+        if (!lostRace) {
           throw e;
+        }
+        if (!Instant.now().isBefore(call.deadline())) {
+          throw new TimeoutException("the tenant kept changing");
         }
         Await.on(store.log().await(e.sequence()), call.deadline());
       }

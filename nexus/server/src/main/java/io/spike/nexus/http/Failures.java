@@ -15,6 +15,7 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.SecretWipedException;
 import io.spike.store.history.ArchiveUnavailableException;
 import io.spike.store.history.EntriesRemovedException;
 import io.spike.store.log.StoreClosedException;
@@ -63,7 +64,7 @@ final class Failures {
       case EntriesRemovedException e -> Failure.of(ErrorCode.ENTRY_REMOVED,
           e.getMessage() + "; use a later range, or the size of a checkpoint from 'spike audit checkpoint'");
       case ArchiveUnavailableException e -> archiveFailure(e);
-      case SealedException _ -> Failure.notReady(Reason.SEALED,
+      case SealedException _,SecretWipedException _ -> Failure.notReady(Reason.SEALED,
           "this node is sealed, or cannot load the tenant; retry on another node, and see this one's log");
       // A write may have committed before the store was closed.
       case StoreClosedException _ ->

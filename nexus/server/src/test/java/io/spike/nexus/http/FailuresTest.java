@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.spike.api.Reason;
 import io.spike.store.EventStore;
+import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,5 +21,13 @@ class FailuresTest {
     Throwable thrown = catchThrowable(() -> store.log().purgedSequenceByNode());
 
     assertThat(Failures.of(thrown).reason()).isEqualTo(Reason.TIMEOUT);
+  }
+
+  @Test
+  void wipedKeyMapsToRetryableFailure() {
+    SecretBytes key = SecretBytes.copyOf(new byte[32]);
+    key.close();
+
+    assertThat(Failures.of(catchThrowable(key::copy)).reason()).isEqualTo(Reason.SEALED);
   }
 }
