@@ -43,7 +43,8 @@ public final class BootstrapAdvice {
     return switch (target.state()) {
       case NOT_CONFIGURED, EMPTY -> Optional.empty();
       case HAS_BACKUPS -> Optional.of("the backup target has backups (" + target.detail()
-          + "); if they are this cluster's, do not bootstrap, but run 'spike operator backup restore'");
+          + "); if they are this cluster's, do not bootstrap, but run 'spike operator backup restore',"
+          + " or 'spike init finish' if you began with 'spike init --restore'");
       case UNREADABLE -> Optional.of("the backup target cannot be checked for earlier backups: " + target.detail());
       case UNWRITABLE -> Optional.ofNullable(target.detail());
       case UNKNOWN -> Optional.of("the backup target has not been checked for earlier backups yet");
