@@ -31,10 +31,14 @@ reboot() {
   eventually on "$host" systemctl is-active multi-user.target
 }
 
+is_backed_up() { kim 'spike status | grep "no later changes"'; }
+
 completed() {
   expect 0 'Problems  none' kim 'spike status --check'
   [ -z "$(kim 'find . ! -user kim')" ] || fail "these files are not Kim's: $(kim 'find . ! -user kim')"
   kim "spike secret put year/step value=$((++step))" > /dev/null
+  # A power cut before the upload can break the chain, and a year's worth of backups in one hour makes the next full one wait.
+  eventually is_backed_up
   reboot
   eventually kim 'spike status --check'
   expect 0 first-password kim 'spike secret get shop/db password -v 1'
@@ -220,7 +224,7 @@ expect 0 Unsealed kim 'spike init finish --shard alice.shard --shard carol.shard
 completed
 
 section 'A restore on a new machine, in six commands'
-eventually kim 'spike status | grep "no later changes"'
+eventually is_backed_up
 boot d
 kim 'tar -c --exclude "S.*" gpg-* -C spike-cluster recovery-kit ca-keys' | host=d with_input=yes kim 'tar -x'
 destroy a
