@@ -50,7 +50,7 @@ step=0
 store_certificate() {
   kim "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop -addext basicConstraints=CA:FALSE \
     -not_before $(date -ud "-$1 days" +%Y%m%d%H%M%SZ) -not_after $(date -ud "+$2 days" +%Y%m%d%H%M%SZ) -keyout site.key -out site.crt 2> /dev/null
-    spike secret put shop/tls crt=@site.crt key=@site.key"
+    spike secret put tls/shop crt=@site.crt key=@site.key"
 }
 serves_certificate() { kim "openssl s_client -connect $host.example.org:443 < /dev/null 2> /dev/null | openssl x509 | cmp - site.crt"; }
 has_problem() { [[ $(kim 'spike status --check' || true) == *" $1: "* ]]; }
@@ -126,7 +126,7 @@ for command in "${commands[@]}"; do expect 0 '' kim "${command/https:\/\/chat.ex
 run_timer_now
 store_certificate 300 10
 eventually has_problem secrets-expiring
-expect 0 CERTIFICATE kim 'spike secret get shop/tls crt'
+expect 0 CERTIFICATE kim 'spike secret get tls/shop crt'
 # The timer itself sends the first message.
 on a sh -ec 'mkdir /run/systemd/system/spike-check.timer.d; printf "[Timer]\nOnActiveSec=1\nAccuracySec=1\n" > /run/systemd/system/spike-check.timer.d/now.conf
   systemctl daemon-reload; systemctl restart spike-check.timer'
@@ -152,12 +152,13 @@ echo 'server { listen 443 ssl; ssl_certificate site.crt; ssl_certificate_key sit
   with_input=yes kim 'sudo tee /etc/nginx/conf.d/site.conf'
 sed s/spike.example.org/a.example.org/ "$root/examples/applications/nginx-certificate.service" |
   with_input=yes kim 'sudo tee /etc/systemd/system/nginx-certificate.service' > /dev/null
+read_manual getting-started/applications.md 'nginx with a TLS key'
+kim "${commands[0]}"
 kim 'sudo systemctl enable --now nginx-certificate'
 eventually serves_certificate
-read_manual getting-started/applications.md 'nginx with a TLS key'
 kim 'openssl genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-256 -out site.key'
-expect 1 '' kim "${commands[*]}"
-kim "${commands[1]}"
+expect 1 '' kim "${commands[*]:1}"
+kim "${commands[2]}"
 eventually on a sh -c 'journalctl -u nginx-certificate | grep "the reload command exited"'
 serves_certificate
 expect 1 '' kim 'sudo systemctl restart nginx'
@@ -178,7 +179,7 @@ on a systemd-run -q --unit hang sh -ec 'exec 3<> /dev/fuse
   mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0,allow_other hang /mnt/backups; exec sleep infinity'
 eventually on a grep '^hang ' /proc/mounts
 kim 'sudo timeout 30 systemctl restart spike-nexus'
-eventually kim 'spike secret get shop/tls crt'
+eventually kim 'spike secret get tls/shop crt'
 expect 10 '' kim 'spike status --check'
 on a sh -ec 'systemctl stop hang; umount -lc /mnt/backups'
 eventually kim 'spike status --check'
@@ -246,6 +247,8 @@ expect 0 '' kim 'spike secret rotation resume'
 rotates
 eventually kim 'spike status --check'
 expect 0 'Problems  none' kim 'spike init finish'
+kim 'spike init --dir before --host d.example.org --backup /mnt/backups --sealer key-file' > /dev/null
+expect 5 'If your cluster was restored here' kim 'sudo spike init install before/hosts/d.example.org'
 completed
 
 section 'A key file is replaced by hand'

@@ -15,6 +15,7 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the mistakes that would keep a host's servers from working, or damage another installation. Changes nothing. */
@@ -52,6 +53,7 @@ record HostChecks(HostFiles files, Machine machine) {
   boolean requireNoOtherInstallation(boolean allowOutdated) throws IOException, CommandException {
     Path root = Path.of(Server.CONFIG_ROOT);
     String other = "the data of a cluster that 'spike init' did not set up";
+    List<String> steps = new ArrayList<>();
     if (HostFiles.exists(root)) {
       ClusterSpec installed = ClusterSpec.read(root);
       Host host = HostFiles.findHost(root, installed).orElse(files.host());
@@ -63,11 +65,14 @@ record HostChecks(HostFiles files, Machine machine) {
       other = isSameCluster
           ? "the data of the host " + host.name() + ", not of " + files.host().name()
           : "the data of another cluster";
+      if (!isSameCluster)
+        steps.add(
+            "If your cluster was restored here, these files are from before; use the directory that 'spike init --restore' wrote.");
     }
+    steps.add("If you no longer need that data, delete it with: " + machine.eraseCommand());
     for (Server server : Server.values()) {
       if (!PrivateFiles.list(Path.of(server.dataDirectory())).isEmpty())
-        throw new CommandException(ExitCode.CONFLICT, "this machine has " + other + "; nothing was changed.",
-            List.of("If you no longer need that data, delete it with: " + machine.eraseCommand()));
+        throw new CommandException(ExitCode.CONFLICT, "this machine has " + other + "; nothing was changed.", steps);
     }
     return false;
   }
