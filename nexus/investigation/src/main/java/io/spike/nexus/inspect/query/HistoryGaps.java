@@ -15,6 +15,9 @@ import java.util.Optional;
 /** Finds the periods that only another cluster has recorded: before a tenant's move, and before a restore. Thread-safe. */
 final class HistoryGaps {
 
+  private static final String LATER_START = "; if you skip that time with --since or --from, first replace the older values,"
+      + " because their earlier reads are then left out too";
+
   private final EventStore store;
 
   HistoryGaps(EventStore store) {
@@ -31,7 +34,7 @@ final class HistoryGaps {
           String name = store.tenants().name(tenant.number()).orElse("");
           return new AuditGap(AuditGap.TENANT_MOVED, name,
               "tenant " + name + " was imported at " + Clocks.instant(move.time())
-                  + "; query the source cluster for earlier records; a later start (--since or --from) leaves out all earlier reads, so first replace the values from before");
+                  + "; query the source cluster for earlier records" + LATER_START);
         });
   }
 
@@ -46,7 +49,7 @@ final class HistoryGaps {
           && (tenants.isEmpty() || tenants.stream().anyMatch(tenant -> tenant.firstSequence() <= lastKept))) {
         gaps.add(new AuditGap(AuditGap.BACKUP_RESTORED, filteredTenant, "a restore discarded the records from "
             + Clocks.instant(start) + " to " + Clocks.instant(end)
-            + "; search an audit export of the old cluster; a later start (--since or --from) leaves out all earlier reads, so first replace the values from before"));
+            + "; search an audit export of the old cluster" + LATER_START));
       }
     }
     return gaps;
