@@ -41,8 +41,10 @@ class SmallDiskIT {
   /** Other files, which shorten the test. The reserve is 32 MiB. */
   private static final int BALLAST_BYTES = 56 << 20;
   private static final long RECOVERED_BYTES = 52L << 20;
-  /** More than fill a disk without a limit, as the last test checks. */
+  /** Their records exceed the size limit many times. */
   private static final int READS = 60_000;
+  /** Enough to fill a disk without a limit, even if compaction keeps up with the readers. */
+  private static final int FILLING_READS = 500_000;
   private static final int READERS = 16;
   private static final int WRITERS = 4;
   private static final String NOISY_PATH = "tenants/noisy/big";
@@ -133,7 +135,8 @@ class SmallDiskIT {
       // Erasing one value rewrites the files of all the others.
       spike.destroy(NOISY_PATH, List.of(1L));
       assertThat(readUntilRefused(spike, reads.get() + 2000)).isEmpty();
-      spike.destroy(NOISY_PATH, LongStream.rangeClosed(1, 1000).boxed().toList());
+      long newest = spike.readMetadata(NOISY_PATH).currentVersion();
+      spike.destroy(NOISY_PATH, LongStream.rangeClosed(2, newest).boxed().toList());
       await().atMost(TIMEOUT).until(() -> {
         assertThat(readUntilRefused(spike, reads.get() + 20)).isEmpty();
         return NODES.stream().allMatch(node -> freeBytes(cluster, node) > DISK_BYTES * 2 / 3);
@@ -160,7 +163,7 @@ class SmallDiskIT {
     try (ProcessCluster cluster = start("--set", "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=0");
         ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
-      SpikeException refusal = readUntilRefused(spike, READS).orElseThrow();
+      SpikeException refusal = readUntilRefused(spike, FILLING_READS).orElseThrow();
       assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
       // A node can flush its way back above the threshold; other files now keep it in the reserve.
       for (String node : NODES) {
