@@ -55,13 +55,15 @@ public final class SnapshotInstaller {
    * @param leader the leader that requested it
    * @param peers in the order in which to try them, the leader first
    */
-  public CompletableFuture<RaftPosition> startFetch(long firstLogIndex, @Nullable String leader, List<String> peers) {
+  public CompletableFuture<RaftPosition> startFetch(RatisGroup group, long firstLogIndex, @Nullable String leader,
+      List<String> peers) {
     requestingLeader = leader;
     leaderFirstIndex = firstLogIndex;
     CompletableFuture<RaftPosition> done = new CompletableFuture<>();
     Thread fetch = Thread.ofVirtual().name("raft-fetch").unstarted(() -> {
       directoryLock.lock();
       try {
+        group.awaitReadyForSnapshot();
         // Accept a snapshot that ends at firstLogIndex - 1; the bound is exclusive. A leader that needs this node for
         // its quorum cannot commit entries for a newer one.
         RaftPosition position = fetcher.fetch(Math.max(0, firstLogIndex - 2), peers);

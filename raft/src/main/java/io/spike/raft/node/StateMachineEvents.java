@@ -88,7 +88,7 @@ public final class StateMachineEvents implements ReplicaStateMachine.Events {
     List<String> peersLeaderFirst = new ArrayList<>(members.clients().keySet());
     String leader = group.get().leader();
     peersLeaderFirst.sort(Comparator.comparing(peer -> !peer.equals(leader)));
-    return snapshotInstaller.startFetch(index, leader, peersLeaderFirst);
+    return snapshotInstaller.startFetch(group.get(), index, leader, peersLeaderFirst);
   }
 
   @Override

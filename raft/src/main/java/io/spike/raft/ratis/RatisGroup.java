@@ -7,6 +7,7 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.write.AppendFailure;
 import io.spike.raft.write.AppendMessage;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -78,6 +79,15 @@ public final class RatisGroup implements LeaderView, FollowerView {
 
   public RoleInfoProto roleInfo() {
     return division.getInfo().getRoleInfoProto();
+  }
+
+  /** See {@link SnapshotReadiness}. */
+  public void awaitReadyForSnapshot() throws InterruptedIOException {
+    try {
+      SnapshotReadiness.await(division);
+    } catch (InterruptedException _) {
+      throw new InterruptedIOException("cancelled because the leader changed or this node is shutting down");
+    }
   }
 
   /** Whether Ratis has not closed it. */
