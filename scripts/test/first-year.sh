@@ -153,12 +153,12 @@ echo 'server { listen 443 ssl; ssl_certificate site.crt; ssl_certificate_key sit
 sed s/spike.example.org/a.example.org/ "$root/examples/applications/nginx-certificate.service" |
   with_input=yes kim 'sudo tee /etc/systemd/system/nginx-certificate.service' > /dev/null
 read_manual getting-started/applications.md 'nginx with a TLS key'
-kim "${commands[0]}"
+kim "${commands[2]}"
 kim 'sudo systemctl enable --now nginx-certificate'
 eventually serves_certificate
 kim 'openssl genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-256 -out site.key'
-expect 1 '' kim "${commands[*]:1}"
-kim "${commands[2]}"
+expect 1 '' kim "${commands[*]:0:2}"
+kim "${commands[1]}"
 eventually on a sh -c 'journalctl -u nginx-certificate | grep "the reload command exited"'
 serves_certificate
 expect 1 '' kim 'sudo systemctl restart nginx'

@@ -1,15 +1,18 @@
 package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidConfig;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.IssuedSvid;
 import io.spike.identity.dev.Registrations;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -154,6 +157,14 @@ class WorkloadConnectorTest {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", "unix:///no/such/socket");
     assertThat(shell.run("secret list")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: there is no Workload API socket at /no/such/socket.\n"));
+  }
+
+  @Test
+  void unconfiguredClientNamesWaysToGetIdentity() {
+    assumeThat(Path.of(URI.create(SvidConfig.DEFAULT_SOCKET).getPath())).as("a real SPIRE agent").doesNotExist();
+    Result result = shell.run("status");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+    assertThat(result.err()).contains("no other identity is configured", "spike context import", "spike init finish");
   }
 
   @Test

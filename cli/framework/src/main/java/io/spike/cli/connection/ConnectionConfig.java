@@ -3,6 +3,7 @@ package io.spike.cli.connection;
 import io.spike.cli.command.Console;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.OwnTrustDomain;
@@ -47,6 +48,15 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
+  }
+
+  /** With nothing configured, the error would name only Go SPIKE's default socket, which most users have never seen. */
+  static CommandException noIdentity(Console console, IdentityUnavailableException cause) throws CommandException {
+    boolean isConfigured = SvidConfig.isSet(console.environment()) || developmentCluster(console) != null;
+    return new CommandException(ExitCode.UNAVAILABLE, cause.getMessage() + (isConfigured
+        ? "."
+        : ", and no other identity is configured; run 'spike login', 'spike context import DIRECTORY' or 'spike dev'."
+            + " If you are setting up or restoring a cluster, run 'spike init finish'."));
   }
 
   /** Resolves the roles without printing which cluster is used. */

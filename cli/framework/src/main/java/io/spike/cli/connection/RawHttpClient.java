@@ -4,7 +4,6 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
@@ -45,7 +44,7 @@ public record RawHttpClient(HttpClient client, URI address, String token,
           config.addresses().getFirst(), "",
           identity);
     } catch (IdentityUnavailableException e) {
-      throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
+      throw ConnectionConfig.noIdentity(active.console(), e);
     }
   }
 

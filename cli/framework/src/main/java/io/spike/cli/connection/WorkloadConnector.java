@@ -4,7 +4,6 @@ import io.spike.cli.command.Connector;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Identity;
@@ -34,7 +33,7 @@ final class WorkloadConnector implements Connector {
       return SpikeClient.open(ClientSettings.of(config.addresses(), identity, new IsNexus(config.roles()))
           .withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
-      throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
+      throw ConnectionConfig.noIdentity(console, e);
     }
   }
 
@@ -48,7 +47,7 @@ final class WorkloadConnector implements Connector {
       return SpikeClient.open(ClientSettings.of(config.addresses().stream().map(URI::toString).toList(), source,
           new IsNexus(config.roles())).withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
-      throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
+      throw ConnectionConfig.noIdentity(console, e);
     }
   }
 

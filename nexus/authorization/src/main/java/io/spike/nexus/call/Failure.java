@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Failure extends Exception {
 
   /** For responses that cannot query the other nodes and the Keepers. */
-  public static final String NOT_INITIALIZED = "the cluster is not initialized; run 'spike status' for the next step";
+  public static final String NOT_INITIALIZED = "the cluster is not initialized; an administrator must finish its setup or restore, and 'spike status' shows them the next step";
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // immutable, without a stack trace
   public static final Failure INVALID_TOKEN = of(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token")

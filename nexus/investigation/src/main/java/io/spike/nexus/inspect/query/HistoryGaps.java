@@ -15,8 +15,7 @@ import java.util.Optional;
 /** Finds the periods that only another cluster has recorded: before a tenant's move, and before a restore. Thread-safe. */
 final class HistoryGaps {
 
-  private static final String LATER_START = "; if you skip that time with --since or --from, first replace the older values,"
-      + " because their earlier reads are then left out too";
+  private static final String LATER_START = "; a later --since or --from hides this note, but also all earlier reads";
 
   private final EventStore store;
 
