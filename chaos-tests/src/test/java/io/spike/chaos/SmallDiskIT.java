@@ -13,8 +13,10 @@ import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Disk;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +40,12 @@ class SmallDiskIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final long DISK_BYTES = 128L << 20;
-  /** Other files, which shorten the test. The reserve is 32 MiB. */
+  private static final long RESERVE_BYTES = DISK_BYTES / 4;
+  private static final long FREE_IN_RESERVE_BYTES = RESERVE_BYTES - (4 << 20);
+  /** Other files, which shorten the test. */
   private static final int BALLAST_BYTES = 56 << 20;
-  private static final long RECOVERED_BYTES = 52L << 20;
   /** Their records exceed the size limit many times. */
   private static final int READS = 60_000;
-  /** Enough to fill a disk without a limit, even if compaction keeps up with the readers. */
-  private static final int FILLING_READS = 500_000;
   private static final int READERS = 16;
   private static final int WRITERS = 4;
   private static final String NOISY_PATH = "tenants/noisy/big";
@@ -163,13 +164,12 @@ class SmallDiskIT {
     try (ProcessCluster cluster = start("--set", "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=0");
         ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
-      SpikeException refusal = readUntilRefused(spike, FILLING_READS).orElseThrow();
+      var _ = readUntilRefused(spike, READS);
+      // The space that the records take depends on how well compaction keeps up, so other files take the rest.
+      await().atMost(TIMEOUT).during(Duration.ofSeconds(20)).until(() -> !fillIntoReserve(cluster));
+      SpikeException refusal = readUntilRefused(spike, reads.get() + READERS).orElseThrow();
       assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
-      // A node can flush its way back above the threshold; other files now keep it in the reserve.
-      for (String node : NODES) {
-        Files.write(cluster.directory().resolve(node).resolve("more-ballast"), new byte[2 << 20]);
-      }
-      Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
+      Evidence.report("in the reserve after %d reads without a limit; free: %s", reads.get(), freeSpace(cluster));
       assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err())
           .contains("spike audit storage set --size-limit");
       var status = cluster.spikeAs(SUPERUSER, "status");
@@ -184,13 +184,27 @@ class SmallDiskIT {
       Spike.Result set = cluster.spikeAs(SUPERUSER, "audit", "storage", "set", "--size-limit", "2MiB", "--yes");
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
-          .allMatch(node -> freeBytes(cluster, node) > RECOVERED_BYTES));
+          .allMatch(node -> freeBytes(cluster, node) > RESERVE_BYTES));
       Evidence.report("%d s after setting a limit, free: %s", Duration.ofNanos(System.nanoTime() - start).toSeconds(),
           freeSpace(cluster));
       assertThat(readUntilRefused(spike, reads.get() + 3000)).isEmpty();
       assertAllReadsCounted(spike);
       assertThat(cluster.processes()).isEqualTo(processes);
     }
+  }
+
+  /** Returns whether any disk had space to fill. */
+  private static boolean fillIntoReserve(ProcessCluster cluster) throws IOException {
+    boolean hasFilled = false;
+    for (String node : NODES) {
+      long surplus = freeBytes(cluster, node) - FREE_IN_RESERVE_BYTES;
+      if (surplus > 1 << 20) {
+        Files.write(cluster.directory().resolve(node).resolve("ballast"), new byte[Math.toIntExact(surplus)],
+            StandardOpenOption.APPEND);
+        hasFilled = true;
+      }
+    }
+    return hasFilled;
   }
 
   private Optional<SpikeException> readUntilRefused(SpikeClient spike, int total) {
