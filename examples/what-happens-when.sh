@@ -193,10 +193,20 @@ restart_all() { # launcher
     : > "$WORK/$name.log"
     by_hand "$name" "$1" SPIKE_UPGRADE_HOLD=true
     case $name in
-      nexus-1) [ "$1" != "$root/spike" ] || { spike operator transfer nexus-1 && spike operator upgrade check; } >&2 ;;
+      nexus-1) [ "$1" != "$root/spike" ] || check_upgrade >&2 ;;
       keeper-*) await 60 grep -q 'stored a shard' "$WORK/$name.log" ;;
     esac
   done
+}
+# If nexus-1 is slow, another node responds. The check then exits with 9, and asks to be repeated.
+check_upgrade() {
+  local code
+  for _ in 1 2 3; do
+    code=0
+    spike operator transfer nexus-1 && spike operator upgrade check || code=$?
+    [ $code = 9 ] || break
+  done
+  return $code
 }
 store_records() { "$root/scripts/test/upgrade-records.sh" store "$RELEASED/spike" "$WORK" "$1" >&2; }
 read_records() {
