@@ -22,14 +22,15 @@ class SnapshotDuringAppendIT {
 
   private static final String LOG_WORKER_START = "SegmentedRaftLogWorker.runWorker";
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
-  private static final int WRITES = 200;
+  private static final int WRITES = 6;
+  private static final int SEGMENT_BYTES = 64 << 10;
 
   @Test
   void followerAppendsAgainAfterTheSnapshot(@TempDir Path directory) throws IOException {
     CompletableFuture<Boolean> disk = new CompletableFuture<>();
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> TestCluster.stableLeader(settings).withSnapshots(1 << 30, 1_000_000, 0)
-            .withSegmentBytes(64 << 10))) {
+            .withSegmentBytes(SEGMENT_BYTES))) {
       String leader = cluster.leader();
       String slow = cluster.follower();
       cluster.write(leader, "first");
@@ -43,11 +44,14 @@ class SnapshotDuringAppendIT {
         await().atMost(TIMEOUT).until(() -> log.getNextIndex() - 1 > log.getFlushIndex());
 
         cluster.link(leader, slow).cut();
-        IntStream.range(0, WRITES).mapToObj(i -> cluster.submit(leader, "r" + i, 2000)).toList()
-            .forEach(CompletableFuture::join);
+        // One at a time, so that each is an entry, and fills a log file.
+        IntStream.range(0, WRITES).forEach(i -> cluster.submit(leader, "r" + i, SEGMENT_BYTES).join());
         cluster.node(leader).files().triggerSnapshot().join();
+        await().atMost(TIMEOUT).until(() -> cluster.node(leader).files().firstLogIndex() > log.getNextIndex());
         cluster.link(leader, slow).reset();
         cluster.heal();
+        // A node whose disk hangs for too long rejects the leader's requests.
+        var _ = disk.completeOnTimeout(true, 10, TimeUnit.SECONDS);
         await().atMost(TIMEOUT).until(() -> cluster.node(slow).status().installingSnapshot()
             || cluster.replica(slow).replacements() > 0);
         // Long enough for an installation that does not wait for the disk.

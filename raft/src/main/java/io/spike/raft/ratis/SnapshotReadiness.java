@@ -26,7 +26,7 @@ final class SnapshotReadiness {
     int idlePolls = 0;
     while (true) {
       boolean isAppending = division.getInfo().getRoleInfoProto().getFollowerInfo().getOutstandingOp() > 0;
-      idlePolls = isIdle(division) ? idlePolls + 1 : 0;
+      idlePolls = isIdle(division, isAppending) ? idlePolls + 1 : 0;
       if (idlePolls >= (isAppending ? IDLE_POLLS : 1)) {
         return;
       }
@@ -34,10 +34,14 @@ final class SnapshotReadiness {
     }
   }
 
-  private static boolean isIdle(RaftServer.Division division) {
+  private static boolean isIdle(RaftServer.Division division, boolean isAppending) {
     RaftLog log = division.getRaftLog();
     TermIndex last = log.getLastEntryTermIndex();
-    return (last == null || log.getFlushIndex() >= last.getIndex())
+    long flushed = log.getFlushIndex();
+    // An installation lowers the flush index to its own, even if the log still has a former leader's later entries.
+    boolean isWritten = last == null || flushed >= last.getIndex()
+        || (!isAppending && flushed == log.getSnapshotIndex());
+    return isWritten
         && division.getStateMachine().getLifeCycleState() == LifeCycle.State.RUNNING;
   }
 }
