@@ -185,6 +185,8 @@ class SmallDiskIT {
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
           .allMatch(node -> freeBytes(cluster, node) > RESERVE_BYTES));
+      // Compaction alone can free that much.
+      await().atMost(TIMEOUT).until(() -> spike.audit().storage().trimmedUntil() != null);
       Evidence.report("%d s after setting a limit, free: %s", Duration.ofNanos(System.nanoTime() - start).toSeconds(),
           freeSpace(cluster));
       assertThat(readUntilRefused(spike, reads.get() + 3000)).isEmpty();
