@@ -67,7 +67,7 @@ class InitIT {
     Spike.Result restored = spike(
         "init finish --dir ~/second --shard ~/first/shards/epoch-1/spike.recovery.1.txt -- --temp-dir ~/");
     assertThat(spike("secret get shop/db password").out()).as(restored.err()).contains("first-password");
-    assertThat(restored.out()).contains("Delete any copies of shards and CA keys");
+    assertThat(restored.out()).contains("Delete any copies of shards and CA keys", "\nAfter a restore, keep the old");
   }
 
   private Spike.Result spike(String line) {

@@ -49,8 +49,8 @@ public record KeptFiles(ClusterAccess cluster) {
       out.print("  The rest of " + directory.root()
           + "\n      Keep it offline. Its ca-keys and hosts give access to all secrets. You need it to renew certificates.\n");
     if (hasUsedShards)
-      out.println("Delete any copies of shards and CA keys that you brought to this machine, and keep the originals.\n"
-          + "After a restore, keep the old directory for its shards, because the new one does not have them.");
+      out.print("Delete any copies of shards and CA keys that you brought to this machine, and keep the originals.\n"
+          + "After a restore, keep the old directory for its shards, because the new one does not have them.\n");
   }
 
   private static boolean haveHoldersAllKeys(RootKeyStatus key) {
