@@ -71,10 +71,10 @@ fi
 phase "starting the cluster" cluster "up$zones"
 trap 'cluster down' EXIT
 phase "loading the image" load_image
-if [ -n "$zones" ]; then
+if [[ -n $zones || $* == *spike.chaos.nightly=true* ]]; then
   phase "loading the released image" load_released_image
-  export SPIKE_TEST_ZONES=$dir
 fi
+[ -z "$zones" ] || export SPIKE_TEST_ZONES=$dir
 
 IFS= read -r java < cli/target/dist/java
 export JAVA_HOME=${java%/bin/java} PATH=$dir/bin:$PATH KUBECONFIG=$dir/state/kubeconfig SPIKE_TEST_IMAGE=$image SPIKE_REQUIRE_TOOLS=true

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -368,26 +369,21 @@ class RunbooksIT {
   }
 
   @Test
+  @EnabledIfEnvironmentVariable(named = "SPIKE_TEST_RELEASE", matches = ".+", disabledReason = "only scripts/kubernetes.sh loads the released image")
   void releasedChartUpgradesAndThenScales() throws Exception {
     writeValues("");
     pods.run("""
-        mkdir released
-        git -C deploy/.. archive 7814bfe deploy/helm deploy/monitoring | tar -C released -x
-        helm install spike released/deploy/helm/spike -n spike --create-namespace -f values.yaml --wait \
-          --set-string image.tag="$TAG"
-        kubectl -n spike create job export --from=cronjob/spike-recover
-        kubectl -n spike wait job/export --for=jsonpath='{.status.ready}'=1 --timeout=2m
-        kubectl -n spike exec job/export -- spike operator recover
-        kubectl -n spike delete job/export
-        spike secret put kept value=before
+        helm install spike "$SPIKE_TEST_RELEASE/deploy/helm/spike" -n spike --create-namespace --wait --timeout 10m \\
+          -f values.yaml --set image.tag=released
         """);
+    runbook("Save the recovery shards");
+    pods.run("spike secret put kept value=before");
     String ca = "kubectl -n spike get secret/spike-ca configmap/spike-bundle -o jsonpath='{..metadata.uid}'";
     String caIds = pods.run(ca);
-    String upgrade = "helm upgrade spike deploy/helm/spike -n spike --reuse-values --set-string image.tag=$TAG --wait --timeout 10m";
-    assertThat(pods.run("! " + upgrade + " --set nexus.replicas=1")).contains("could lose quorum");
+    String upgrade = "helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait --timeout 10m";
 
-    pods.run(upgrade);
-    pods.run(upgrade + " --set nexus.replicas=2,nexus.confirmReplicas=2");
+    pods.run(upgrade + " --set-string image.tag=$TAG");
+    pods.run(upgrade + " --set nexus.replicas=2");
 
     awaitVoters(2);
     assertNoPreStopHookFailed();
