@@ -44,10 +44,17 @@ final class Restores {
   }
 
   /** Holds back the clients until their access records are in the log. A copy that is made then lacks nothing that is checked. */
-  static TrafficGate.Pause quiesce(FaultInjection injection) throws InterruptedException {
+  static TrafficGate.Pause quiesce(FaultInjection injection) throws IOException, InterruptedException {
     TrafficGate.Pause pause = injection.cluster().traffic().pause();
-    Thread.sleep(DiskFaults.MAX_AUDIT_REPLICATION_DELAY);
-    return pause;
+    try {
+      Thread.sleep(DiskFaults.MAX_AUDIT_REPLICATION_DELAY);
+      // Repeated reads stay in the journals for up to ten minutes, unless a query needs them.
+      injection.operator().sendOrThrow(Call.post("/v1/audit/query", Map.of("operation", "secret get", "limit", 1)));
+      return pause;
+    } catch (IOException | InterruptedException e) {
+      pause.close();
+      throw e;
+    }
   }
 
   static void restoreBackup(FaultInjection injection) throws IOException, InterruptedException {
