@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.spike</groupId>
   <artifactId>spike</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>SPIKE for Java</name>
   <description>A replicated secret store whose only login is a SPIFFE identity</description>

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <spike.version>0.5.0-SNAPSHOT</spike.version>
+    <spike.version>0.5.0</spike.version>
   </properties>
 
   <repositories>

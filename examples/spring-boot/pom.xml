@@ -21,7 +21,7 @@
   </repositories>
 
   <dependencies>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-spring-boot-starter</artifactId><version>0.5.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-spring-boot-starter</artifactId><version>0.5.0</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
