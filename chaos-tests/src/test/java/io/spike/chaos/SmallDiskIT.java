@@ -181,7 +181,8 @@ class SmallDiskIT {
       Map<String, Long> processes = cluster.processes();
 
       long start = System.nanoTime();
-      Spike.Result set = cluster.spikeAs(SUPERUSER, "audit", "storage", "set", "--size-limit", "2MiB", "--yes");
+      // Fully compacted, the records take little more than the space that is missing, so nearly all of them must go.
+      Spike.Result set = cluster.spikeAs(SUPERUSER, "audit", "storage", "set", "--size-limit", "256KiB", "--yes");
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
           .allMatch(node -> freeBytes(cluster, node) > RESERVE_BYTES));
