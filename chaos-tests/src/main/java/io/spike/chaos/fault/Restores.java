@@ -51,7 +51,7 @@ final class Restores {
       // Repeated reads stay in the journals for up to ten minutes, unless a query needs them.
       injection.operator().sendOrThrow(Call.post("/v1/audit/query", Map.of("operation", "secret get", "limit", 1)));
       return pause;
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       pause.close();
       throw e;
     }
