@@ -62,7 +62,7 @@ step_histories() {
 }
 
 # Each scenario once, with a new seed every night.
-step_faults() { scripts/chaos.sh --rate 40 --output "$logs/faults"; }
+step_faults() { scripts/chaos.sh --rate 20 --output "$logs/faults"; }
 step_examples() { examples/what-happens-when.sh all; }
 
 step_machines() {

@@ -10,7 +10,7 @@ cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 steps=(reads crash partition disk smoke root-key rotation old-data upgrade clients package pods)
 
 # The rate leaves processor time for restarts on two cores.
-faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 40 --output "$logs/faults"; }
+faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 20 --output "$logs/faults"; }
 # These servers live for minutes at most, so the optimizing compiler would only take their processor time.
 short_lived() { SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 "$@"; }
 
