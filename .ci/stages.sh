@@ -4,7 +4,10 @@
 . scripts/release/releases.sh
 
 # shellcheck disable=SC2034 # .ci/run uses it
-stages=(verify lint api servers tools system pods upgrade)
+stages=(verify lint api servers tools system upgrade)
+# With the stage system, a run on two cores would take over an hour. The release check runs it.
+# shellcheck disable=SC2034 # .ci/run uses it
+default_stages=(verify lint api servers tools upgrade)
 
 stage_verify() {
   local command='mvn -B verify'
@@ -69,10 +72,6 @@ stage_system() {
   # Not in the stage lint, because Chromium has timeouts of its own that can expire at idle priority.
   npm run --silent --prefix tools/site build
   npm run --silent --prefix tools/site test
-}
-
-stage_pods() {
-  if [ "${SPIKE_CI_PODS-}" = no ]; then echo "ci: the pods were NOT TESTED, because SPIKE_CI_PODS is 'no'"; else scripts/kubernetes.sh; fi
 }
 
 newest_release=$(previous_release)

@@ -7,13 +7,14 @@ set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/test/steps.sh
 
-steps=(reads crash partition disk smoke root-key rotation old-data upgrade clients package pods)
+steps=(system reads crash partition disk smoke root-key rotation old-data upgrade clients package pods)
 
 # The rate leaves processor time for restarts on two cores.
 faults() { scripts/chaos.sh --scenario "$1" --seed 1 --rate 20 --output "$logs/faults"; }
 # These servers live for minutes at most, so the optimizing compiler would only take their processor time.
 short_lived() { SPIKE_JVM_OPTIONS=-XX:TieredStopAtLevel=1 "$@"; }
 
+step_system() { .ci/run system; }
 # The harness sends too few reads to catch a leader that is stale only until it steps down. The integration test catches that.
 step_reads() {
   faults isolation

@@ -23,7 +23,7 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       name: check
-      command: scripts/release-check.sh reads crash partition disk smoke root-key rotation old-data upgrade clients package
+      command: scripts/release-check.sh system reads crash partition disk smoke root-key rotation old-data upgrade clients package
 
   pods:
     permissions:

@@ -54,7 +54,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The stage pods needs cgroup v1, which GitHub's runners lack. The nightly run covers it.
         stage: [verify, lint, api, servers, tools, system, upgrade]
     uses: ./.github/workflows/debian.yml
     with:
